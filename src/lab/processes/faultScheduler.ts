@@ -1,6 +1,8 @@
+import { cached } from '../../shared/basics/cache';
 import { messageOf } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
 import type { NodeId } from '../../shared/basics/ids';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { Conditions } from '../../shared/experiment/conditions';
 import type { FaultSchedule } from '../../shared/experiment/faultSchedule';
 import { skippedEntry } from '../../shared/experiment/skippedFaults';
@@ -33,8 +35,8 @@ export class FaultScheduler {
   readonly #setAlarm: SetAlarm;
   readonly #onChange: (fromMs: number) => void;
   readonly #cancels: (() => void)[] = [];
-  /** Per node, the last of the queued faults that are waiting for the node's process to start. */
-  readonly #waiting = new Map<NodeId, Promise<unknown>>();
+  /** Per node, the faults that are waiting for the node's process to start. */
+  readonly #waiting = new Map<NodeId, SerialQueue>();
   readonly #times: FaultTime[] = [];
   readonly #targets = new ScheduleTargets();
   readonly #stop = new AbortController();
@@ -90,27 +92,25 @@ export class FaultScheduler {
   async #perform({ action }: Scheduled, oldLeader: NodeId | null): Promise<void> {
     const fault = this.#targets.resolve(action, { leader: this.#cluster.members.leader, oldLeader });
     const [node] = changesLinks(fault) ? [] : fault.type === 'add' ? [fault.node] : nodesOf(fault);
-    if (node === undefined || !(this.#waiting.has(node) || this.#isStarting(node))) {
+    if (node === undefined || !(this.#waiting.get(node)?.isIdle === false || this.#isStarting(node))) {
       await this.#apply(fault);
       return;
     }
     // A real process takes time to start, unlike a simulated one. Queue the node's faults in order until it is up.
-    const turn: Promise<{ done: Promise<void> }> = this.#started(node, this.#waiting.get(node)).then(() => {
-      if (this.#waiting.get(node) === turn) this.#waiting.delete(node);
+    const queue = cached(this.#waiting, node, () => new SerialQueue());
+    const { done } = await queue.run(async () => {
+      await this.#started(node);
+      // The next fault waits only for this one to begin.
       return { done: this.#apply(fault) };
     });
-    this.#waiting.set(node, turn);
-    await (
-      await turn
-    ).done;
+    await done;
   }
 
   #isStarting(node: NodeId): boolean {
     return this.#cluster.members.all[node - 1]?.process === 'starting';
   }
 
-  async #started(node: NodeId, earlier: Promise<unknown> | undefined): Promise<void> {
-    await earlier;
+  async #started(node: NodeId): Promise<void> {
     const untilMs = this.#cluster.clock.nowMs() + START_PATIENCE_MS;
     await untilFound(this.#cluster, () => !this.#isStarting(node) || null, untilMs, this.#stop.signal);
   }

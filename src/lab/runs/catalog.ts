@@ -1,6 +1,7 @@
 import { cached } from '../../shared/basics/cache';
 import { canonical } from '../../shared/basics/same';
 import { searchedText, searchFor } from '../../shared/basics/search';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { stretchOf } from '../../shared/experiment/stretching';
 import { methodOf, taskOf } from '../../shared/pools/method';
@@ -31,6 +32,7 @@ export interface RunSource {
 
 /** Answers a window's questions about stored runs, as of the last `list`. Reads a run's results only on demand. */
 export class RunCatalog {
+  readonly #reads = new SerialQueue();
   #heads: Promise<readonly RunHead[]> = Promise.resolve([]);
   /** Whether `#heads` is a read that has not begun yet, which further callers can share. */
   #isQueued = false;
@@ -49,7 +51,7 @@ export class RunCatalog {
       this.#isQueued = false;
       return this.source.heads();
     };
-    if (!this.#isQueued) this.#heads = this.#heads.then(read, read);
+    if (!this.#isQueued) this.#heads = this.#reads.run(read);
     this.#isQueued = true;
     const heads = await this.#heads;
     return {

@@ -2,6 +2,8 @@ import { randomInt } from 'node:crypto';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { removePath } from '../../node/storage/busyFiles';
+import { cached } from '../../shared/basics/cache';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import { lockFolder, unlock } from '../basics/folderLock';
 import { cannotWrite } from './folder';
 
@@ -9,8 +11,8 @@ import { cannotWrite } from './folder';
 const ABANDONED_MS = 10_000;
 const MAX_RETRY_MS = 20;
 
-/** The last queued edit per file path, used to run this process's edits in order. */
-const lastEdits = new Map<string, Promise<unknown>>();
+/** This process's pending edits, by file path. */
+const queues = new Map<string, SerialQueue>();
 
 /**
  * Runs `edit`, which reads and rewrites a file, under a lock that excludes other edits of that file, also by other
@@ -18,20 +20,16 @@ const lastEdits = new Map<string, Promise<unknown>>();
  * @throws LabError `io`, or the error of `edit`
  */
 export async function editFile<T>(path: string, edit: () => Promise<T>): Promise<T> {
-  const before = lastEdits.get(path) ?? Promise.resolve();
-  const done = before
-    .catch(() => undefined)
-    .then(async () => {
+  const queue = cached(queues, path, () => new SerialQueue());
+  try {
+    return await queue.run(async () => {
       const lock = await acquire(dirname(path)).catch((error: unknown) => {
         throw cannotWrite(path, error);
       });
       return edit().finally(() => unlock(lock));
     });
-  lastEdits.set(path, done);
-  try {
-    return await done;
   } finally {
-    if (lastEdits.get(path) === done) lastEdits.delete(path);
+    if (queue.isIdle && queues.get(path) === queue) queues.delete(path);
   }
 }
 

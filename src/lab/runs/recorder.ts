@@ -1,5 +1,6 @@
 import { open, writeFile, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { TermRecord, TrialRecord } from '../../shared/results/trialRecord';
 import { unlock } from '../basics/folderLock';
@@ -39,7 +40,7 @@ export class RunRecorder {
   #waitingTerms: TermRecord[] = [];
   /** The queued write that will flush the buffered trials, or null if none are buffered. */
   #nextWrite: Promise<void> | null = null;
-  #lastWrite: Promise<void> = Promise.resolve();
+  readonly #writes = new SerialQueue({ stopsOnError: true });
   #closed = false;
 
   private constructor(
@@ -86,10 +87,7 @@ export class RunRecorder {
   append(trial: TrialRecord, terms: readonly TermRecord[]): Promise<void> {
     this.#waitingTrials.push(trial);
     for (const term of terms) this.#waitingTerms.push(term);
-    if (this.#nextWrite === null) {
-      this.#nextWrite = this.#lastWrite.then(() => this.#write());
-      this.#lastWrite = this.#nextWrite;
-    }
+    this.#nextWrite ??= this.#writes.run(() => this.#write());
     return this.#nextWrite;
   }
 
@@ -114,7 +112,7 @@ export class RunRecorder {
     if (this.#closed) return;
     this.#closed = true;
     try {
-      await this.#lastWrite;
+      await this.#writes.drained();
     } finally {
       await Promise.all([this.#trials.close(), this.#terms.close()]);
     }

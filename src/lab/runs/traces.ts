@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { appendFile, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import { makeSubfolder } from '../basics/subfolder';
 import { wholeLines } from './csvLines';
 import { parseLimitedJson } from '../../shared/basics/json';
@@ -56,7 +57,7 @@ export class TraceRecorder {
   readonly #folder: string;
   readonly #mostBytes: number;
   #bytes: number;
-  #lastWrite: Promise<void> = Promise.resolve();
+  readonly #writes = new SerialQueue({ stopsOnError: true });
 
   private constructor(folder: string, bytes: number, mostBytes: number) {
     this.#folder = folder;
@@ -84,10 +85,10 @@ export class TraceRecorder {
 
   /** Appends a trace unless the size limit is reached. Resolves once it is written. @throws LabError `io` */
   append(trace: TrialTrace): Promise<void> {
-    if (!this.hasRoom) return this.#lastWrite;
+    if (!this.hasRoom) return this.#writes.drained();
     const line = `${JSON.stringify({ trial: trace.record.trial, ...trace })}\n`;
     this.#bytes += line.length;
-    this.#lastWrite = this.#lastWrite.then(async () => {
+    return this.#writes.run(async () => {
       try {
         if (isCellId(basename(this.#folder))) await makeSubfolder(this.#folder, 1);
         await appendFile(join(this.#folder, TRACES_FILE), line);
@@ -95,12 +96,11 @@ export class TraceRecorder {
         throw cannotWrite(this.#folder, error);
       }
     });
-    return this.#lastWrite;
   }
 
   /** Waits for all pending writes. @throws LabError `io` */
   async close(): Promise<void> {
-    await this.#lastWrite;
+    await this.#writes.drained();
   }
 }
 

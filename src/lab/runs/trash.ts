@@ -3,6 +3,7 @@ import { mkdir, readdir, realpath, rmdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import { isLockName, locksIn, unlock } from '../basics/folderLock';
 import { inSlices } from '../basics/inSlices';
 import { cannotWrite, isSystemError, TRASH, withSuffix } from './folder';
@@ -35,14 +36,8 @@ export async function restoreRun(runsFolder: string, undoToken: string): Promise
   await takeFromTrash(runsFolder, undoToken, 'run');
 }
 
-let lastChange: Promise<unknown> = Promise.resolve();
-
 /** Serialises changes of the trash: a repeated deletion finds its folder gone, and no half-erased run is restored. */
-function inTurn<T>(change: () => Promise<T>): Promise<T> {
-  const changed = lastChange.then(change);
-  lastChange = changed.catch(() => undefined);
-  return changed;
-}
+const changes = new SerialQueue();
 
 /** The time of the last search for expired trash, by folder of results. */
 const searchedMs = new Map<string, number>();
@@ -65,7 +60,7 @@ export async function moveToTrash(
     // Ignore a failure to erase expired trash: a later deletion retries.
     await emptyTrash(parent, kind, nowMs - KEPT_MS).catch(() => undefined);
   }
-  return inTurn(async () => {
+  return changes.run(async () => {
     let lock = await lockResult(folder, kind);
     try {
       // If the folder is a link, the lock stays behind in the link's target.
@@ -139,9 +134,11 @@ export async function takeFromTrash(parent: string, undoToken: string, kind: Res
     `That ${kind} is not in the trash: it has been restored or erased.`,
   );
   if (entry === null) throw gone;
-  await inTurn(() => moveBack(parent, entry, kind)).catch((error: unknown) => {
-    throw isSystemError(error, 'ENOENT') ? gone : cannotWrite(parent, error);
-  });
+  await changes
+    .run(() => moveBack(parent, entry, kind))
+    .catch((error: unknown) => {
+      throw isSystemError(error, 'ENOENT') ? gone : cannotWrite(parent, error);
+    });
 }
 
 async function moveBack(parent: string, { folder, name }: TrashEntry, kind: ResultKind): Promise<void> {
@@ -158,7 +155,7 @@ async function moveBack(parent: string, { folder, name }: TrashEntry, kind: Resu
 /** Erases a run or sweep without the trash, and so needs no free space. @throws LabError `busy`, `io` */
 export async function eraseResult(folder: string, kind: ResultKind): Promise<void> {
   await requireUnlocked(folder, kind);
-  await inTurn(() => eraseOwn(folder, contentsOf(folder, kind)));
+  await changes.run(() => eraseOwn(folder, contentsOf(folder, kind)));
 }
 
 async function eraseOwn(folder: string, { own, folders }: Contents): Promise<void> {
@@ -179,9 +176,9 @@ export async function emptyTrash(parent: string, kind: ResultKind, beforeMs = In
   const due = (await trashedIn(parent)).filter(({ deletedMs }) => deletedMs < beforeMs);
   const failures: unknown[] = [];
   for (const trashed of due) {
-    await inTurn(async () => eraseOwn(trashed.folder, await erasableIn(trashed, kind))).catch(
-      (error: unknown) => failures.push(error),
-    );
+    await changes
+      .run(async () => eraseOwn(trashed.folder, await erasableIn(trashed, kind)))
+      .catch((error: unknown) => failures.push(error));
   }
   if (failures.length > 0) throw failures[0];
 }

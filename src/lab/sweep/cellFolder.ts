@@ -1,5 +1,6 @@
 import { appendFile, cp, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import { storedSize } from '../basics/inputFile';
 import { removePath } from '../../node/storage/busyFiles';
 import { withSafeDecimals } from '../../shared/basics/csv';
@@ -31,7 +32,7 @@ export class CellFolder {
   readonly #version: string;
   #writer: TrialWriter | null = null;
   #ready = false;
-  #last: Promise<void> = Promise.resolve();
+  readonly #writes = new SerialQueue();
 
   /**
    * @param cellsFolder the folder of the sweep's cells, each in a subfolder named after its run id
@@ -156,11 +157,9 @@ export class CellFolder {
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {
-    const done = this.#last.then(work).catch((error: unknown) => {
+    return this.#writes.run(work).catch((error: unknown) => {
       throw error instanceof LabError ? error : cannotWrite(this.path, error);
     });
-    this.#last = done.catch(() => undefined);
-    return done;
   }
 }
 

@@ -2,6 +2,7 @@ import type { Cluster } from '../../lab/cluster/cluster';
 import type { JobStatus } from '../../service/jobs/jobStatus';
 import type { LabService } from '../../service/labService';
 import type { Connection, HostedLab } from '../../service/windows/rpc';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { WindowApi } from '../../shared/contract/contract';
 
 type Service = LabService<Cluster>;
@@ -11,7 +12,7 @@ type OpenService = (runsFolder: string) => Promise<Service>;
 export class DesktopLab implements HostedLab {
   #service: Service;
   #runsFolder: string;
-  #switched: Promise<unknown> = Promise.resolve();
+  readonly #switches = new SerialQueue();
 
   private constructor(
     service: Service,
@@ -52,17 +53,16 @@ export class DesktopLab implements HostedLab {
 
   /** Stops the cluster and the running job. The window must then connect again, which starts a new cluster. */
   switchTo(runsFolder: string): Promise<void> {
-    const switched = this.openService(runsFolder).then(async (next) => {
+    return this.#switches.run(async () => {
+      const next = await this.openService(runsFolder);
       await this.#service.close();
       this.#service = next;
       this.#runsFolder = runsFolder;
     });
-    this.#switched = switched.catch(() => undefined);
-    return switched;
   }
 
   async close(): Promise<void> {
-    await this.#switched;
+    await this.#switches.drained();
     await this.#service.close();
   }
 }

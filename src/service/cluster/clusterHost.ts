@@ -1,4 +1,5 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { Action } from '../../shared/cluster/action';
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
 import { actionsFor } from '../../shared/experiment/conditionActions';
@@ -29,7 +30,7 @@ export class ClusterHost<C extends LiveCluster> {
    * While a scenario's cluster is live, the settings of the cluster it replaced (`wanted` is null if none); else null.
    */
   private before: { readonly wanted: WantedCluster | null } | null = null;
-  private turn: Promise<void> = Promise.resolve();
+  private readonly queue = new SerialQueue();
   private readonly changes = new Set<Promise<unknown>>();
   private pendingStarts = 0;
   private closed = false;
@@ -120,7 +121,7 @@ export class ClusterHost<C extends LiveCluster> {
   }
 
   private async replace(start: () => Promise<StartedCluster<C>>, before: typeof this.before): Promise<void> {
-    await this.inTurn(async () => {
+    await this.queue.run(async () => {
       await this.endCurrent();
       if (this.closed) return;
       this.before = before;
@@ -147,7 +148,7 @@ export class ClusterHost<C extends LiveCluster> {
   }
 
   async end(): Promise<void> {
-    await this.inTurn(() => this.endCurrent());
+    await this.queue.run(() => this.endCurrent());
   }
 
   /** Prevents further clusters from starting. The current cluster keeps running until `end`. */
@@ -176,7 +177,7 @@ export class ClusterHost<C extends LiveCluster> {
    */
   async makeRoom(processes: string): Promise<() => Promise<void>> {
     // Wait for any start in progress, so that the starting cluster is stopped too.
-    await this.turn;
+    await this.queue.drained();
     if (this.cluster === null) return nothingToGiveBack;
     const { usual } = this;
     const faults = this.before === null ? actionsFor(ownConditionsOf(this.cluster.snapshot())) : [];
@@ -192,12 +193,6 @@ export class ClusterHost<C extends LiveCluster> {
         this.elections.reset();
       });
     };
-  }
-
-  private async inTurn(work: () => Promise<void>): Promise<void> {
-    const done = this.turn.then(work);
-    this.turn = done.catch(() => undefined);
-    await done;
   }
 
   private async endCurrent(): Promise<void> {

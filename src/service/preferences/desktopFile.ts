@@ -4,6 +4,7 @@ import { readStoredText } from '../../lab/basics/inputFile';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { writeWhole } from '../../lab/runs/wholeFile';
 import { messageOf } from '../../shared/basics/errors';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import { moveDamagedAside } from './settingsFile';
 import { ownRunsFolder } from './userDataFolder';
 
@@ -46,7 +47,7 @@ export class DesktopFile {
   readonly #path: string;
   #state: DesktopState = {};
   #written = this.#state;
-  #turn = Promise.resolve();
+  readonly #writes = new SerialQueue();
   #isFailing = false;
 
   /** @param onProblem called with a message for the user, in place of any rejection */
@@ -78,11 +79,11 @@ export class DesktopFile {
   /** Saves a change in the background. Changes that arrive during a write share the next one. */
   update(change: DesktopState): void {
     this.#state = { ...this.#state, ...change };
-    this.#turn = this.#turn.then(() => this.#write());
+    void this.#writes.run(() => this.#write());
   }
 
   flush(): Promise<void> {
-    return this.#turn;
+    return this.#writes.drained();
   }
 
   async #write(): Promise<void> {

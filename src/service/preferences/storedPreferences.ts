@@ -1,5 +1,6 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
+import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { LabApi } from '../../shared/contract/calls';
 import {
   mergedLessons,
@@ -11,7 +12,7 @@ import type { PreferenceStorage } from './settingsFile';
 
 /** Reads and saves the user's preferences. Each change rereads the storage, to keep changes by other lab processes. */
 export class StoredPreferences {
-  private turn: Promise<unknown> = Promise.resolve();
+  private readonly queue = new SerialQueue();
   private failing = false;
 
   readonly calls: Pick<LabApi, 'preferences' | 'remember' | 'savePreset' | 'deletePreset'> = {
@@ -38,7 +39,7 @@ export class StoredPreferences {
   /** Returns the stored preferences. On failure, alerts the user and returns `{}` instead of rejecting. */
   async read(): Promise<Preferences> {
     try {
-      return await this.inTurn(() => this.storage.read(this.alert));
+      return await this.queue.run(() => this.storage.read(this.alert));
     } catch (error) {
       this.fail('Saved settings cannot be read, so defaults are used', error);
       return {};
@@ -64,7 +65,7 @@ export class StoredPreferences {
   }
 
   async flush(): Promise<void> {
-    await this.turn;
+    await this.queue.drained();
   }
 
   private async changePresets(change: (presets: SavedPreset[]) => SavedPreset[]): Promise<SavedPreset[]> {
@@ -72,13 +73,7 @@ export class StoredPreferences {
   }
 
   private change<T extends Preferences>(sectionsFor: (stored: Preferences) => T): Promise<T> {
-    return this.inTurn(() => this.storage.update(sectionsFor, this.alert));
-  }
-
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.turn.then(work);
-    this.turn = done.catch(() => undefined);
-    return done;
+    return this.queue.run(() => this.storage.update(sectionsFor, this.alert));
   }
 
   private fail(what: string, error: unknown): void {

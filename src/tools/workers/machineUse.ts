@@ -1,14 +1,15 @@
+import { SerialQueue } from '../../shared/basics/serialQueue';
+
 /**
  * A shared/exclusive lock on the machine. Simulations run concurrently, but a measurement on real nodes runs alone,
  * because other work would delay its timers.
  */
 export class MachineUse {
   readonly #simulations = new Set<Promise<unknown>>();
-  #measurements: Promise<unknown> = Promise.resolve();
-  #measuring = 0;
+  readonly #measurements = new SerialQueue();
 
   async simulate<T>(work: () => Promise<T>): Promise<T> {
-    while (this.#measuring > 0) await this.#measurements;
+    while (!this.#measurements.isIdle) await this.#measurements.drained();
     const working = work();
     this.#simulations.add(working);
     try {
@@ -18,14 +19,7 @@ export class MachineUse {
     }
   }
 
-  async measure<T>(work: () => Promise<T>): Promise<T> {
-    this.#measuring += 1;
-    const working = Promise.allSettled([this.#measurements, ...this.#simulations]).then(work);
-    this.#measurements = working.catch(() => undefined);
-    try {
-      return await working;
-    } finally {
-      this.#measuring -= 1;
-    }
+  measure<T>(work: () => Promise<T>): Promise<T> {
+    return this.#measurements.run(() => Promise.allSettled(this.#simulations).then(work));
   }
 }

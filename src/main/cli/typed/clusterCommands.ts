@@ -3,6 +3,7 @@ import { sendCommand } from '../../../lab/cluster/sendCommand';
 import { perform } from '../../../lab/faults/actions';
 import { messageOf } from '../../../shared/basics/errors';
 import { nodeLetter } from '../../../shared/basics/ids';
+import { SerialQueue } from '../../../shared/basics/serialQueue';
 import type { ClientCommand } from '../../../shared/cluster/clientCommand';
 import { commandInWords } from '../../../shared/cluster/commandWords';
 import { MAX_SHOWN_ENTRIES } from '../../../shared/cluster/control/toNode';
@@ -23,8 +24,7 @@ export class ClusterCommands {
   readonly #input: InputLine;
   /** Keys used in commands so far, for tab completion. */
   readonly #keys = new Set<string>();
-  /** Tail of the promise chain that runs piped commands one at a time. */
-  #last: Promise<void> = Promise.resolve();
+  readonly #pipedCommands = new SerialQueue();
   #exit: () => void = () => undefined;
 
   /** The input error (a line that is too long) that ended the session, or null if there was none. */
@@ -67,7 +67,7 @@ export class ClusterCommands {
 
   #take(line: string): void {
     if (this.isInteractive) void this.#run(line);
-    else this.#last = this.#last.then(() => this.#run(line));
+    else void this.#pipedCommands.run(() => this.#run(line));
   }
 
   async #run(line: string): Promise<void> {
