@@ -9,6 +9,7 @@ import { clusterQuestion } from '../../shared/predict/adviceInputs';
 import type { CurveLine, CurveRequest, CurveSample } from '../../shared/predict/curve';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
+import { isSamePace } from '../../shared/predict/sameSetting';
 import { asSystemHasThem } from '../../shared/systems/measured';
 import { crashesIfAny, failoverEnvironment, rulesIn, USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
@@ -92,7 +93,7 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
     );
   };
 
-  const isOnCurve = current.minMs === pace.minMs && current.heartbeatMs === pace.heartbeatMs;
+  const isOnCurve = isSamePace(current, pace);
   const marked = isOnCurve && current.maxMs !== recommended.maxMs ? [current, recommended] : [recommended];
   // The failover model needs a leader that lasts until its crash, and that each follower has heard from.
   const all =

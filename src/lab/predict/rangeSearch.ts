@@ -19,6 +19,7 @@ import {
   type Concession,
   type Weakness,
 } from '../../shared/predict/hardship';
+import { isSamePace } from '../../shared/predict/sameSetting';
 import { isNarrow, preferredRange, type RangeResult } from '../../shared/results/rangeRule';
 import { minimumsFrom, pacesAt } from './paces';
 import { withWidth, type RangeModel } from './rangeModel';
@@ -237,8 +238,4 @@ export class RangeSearch {
     }
     return fromMs;
   }
-}
-
-function isSamePace(a: Pace, b: Pace): boolean {
-  return a.minMs === b.minMs && a.heartbeatMs === b.heartbeatMs;
 }

@@ -29,6 +29,7 @@ import {
 } from '../../shared/predict/hardship';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
 import type { OtherRate } from '../../shared/predict/rateCaveats';
+import { isSameRange } from '../../shared/predict/sameSetting';
 import {
   isNarrow,
   NEGLIGIBLE_SPLITS,
@@ -298,7 +299,7 @@ function whyWidth(finding: Finding): string {
   if (point.maxMs > preferred.maxMs) {
     return `The range is wide enough for the limit of ${percentTick(goal.splitVotes)} split votes. Without that limit, ${rangeInWords(preferred)} would give a p99 downtime of ${duration(preferred.outlook.p99DowntimeMs)}.`;
   }
-  if (recommended === current && rangeInWords(point) !== rangeInWords(current)) {
+  if (recommended === current && !isSameRange(point, current)) {
     return `The best alternative, ${rangeInWords(point)}, neither lowers p99 downtime by 10%, nor cuts split votes by a third and by two points without prolonging the slowest failovers.`;
   }
   if (point.maxMs < preferred.maxMs) {

@@ -29,6 +29,7 @@ import { sourceOf } from '../predict/evidence';
 import { nodesInWords, type Inputs } from '../predict/inputSources';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { caveatsInWords } from '../predict/caveatWords';
+import { isSameSetting } from '../predict/sameSetting';
 import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {
@@ -154,7 +155,7 @@ export function tradeBlocks(
       ['range', 'split-vote rate', 'median', 'p99', 'spurious elections'],
       [
         row(currentName, current),
-        settingInWords(recommended) !== settingInWords(current) && row('new', recommended),
+        !isSameSetting(recommended, current) && row('new', recommended),
         forSplitLimit !== null && row('for the limit', forSplitLimit),
       ],
     ),
@@ -197,9 +198,7 @@ export function adviceTrade(advice: Advice): Block[] {
 
 /** Builds the blocks that justify a recommended range: its prediction, the sites and the alternatives. */
 export function adviceEvidence({ recommended, request, verified, alternatives, leaders }: Advice): Block[] {
-  const others = alternatives.filter(
-    ({ point }) => point === null || settingInWords(point) !== settingInWords(recommended),
-  );
+  const others = alternatives.filter(({ point }) => point === null || !isSameSetting(point, recommended));
   return blocksOf(
     section(
       { text: 'Predicted', detail: `from ${count(verified.elections)} simulated crashes` },

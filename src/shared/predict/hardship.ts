@@ -27,8 +27,9 @@ export function isWithin(concession: Concession, weaknesses: readonly Hardship[]
 
 /** Returns the weaknesses of one setting that another does not have. */
 export function curedWeaknesses(before: readonly Weakness[], after: readonly Weakness[]): Weakness[] {
-  return before.filter((one) =>
-    after.every((other) => hardshipsInWords([one]) !== hardshipsInWords([other])),
+  const siteOf = (one: Hardship): string | null => (one.kind === 'lost-site' ? one.site : null);
+  return before.filter(
+    (one) => !after.some((other) => other.kind === one.kind && siteOf(other) === siteOf(one)),
   );
 }
 

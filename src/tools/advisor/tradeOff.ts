@@ -4,6 +4,7 @@ import { goalsInForce, type Advice, type AdviceGoal, type AdvicePoint } from '..
 import { settingInWords } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
 import type { Weakness } from '../../shared/predict/hardship';
+import { isSameSetting } from '../../shared/predict/sameSetting';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
@@ -57,7 +58,7 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
     timeoutMs: point.minMs,
     words: settingInWords(point),
   });
-  const changes = settingInWords(recommended) !== settingInWords(current);
+  const changes = !isSameSetting(recommended, current);
   const marked = { current: pointOf(current), advised: changes ? pointOf(recommended) : null };
   const scaled = (factor: number): TradePoint | null => {
     if (factor === 1) return pointOf(recommended);

@@ -32,17 +32,20 @@ import { namesOf } from './configuration/mixedSettings';
 import { slowDiskWarning } from './slowDisk';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
 
-type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
+type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'> & {
+  /** Whether the only advice is to make the servers' settings equal. */
+  readonly onlyEqualises?: boolean;
+};
 
 /** Multiple of the default timeout beyond which raising the timeout is recommended only as a stopgap. */
 export const STOPGAP_FACTOR = 10;
 
 export function verdictOf(finding: Finding): Explained {
-  const explained = withDifferences(explain(finding), finding);
+  const { verdict, headline, why } = withDifferences(explain(finding), finding);
   return {
-    ...explained,
-    headline: conditionOf(finding) + explained.headline,
-    why: [...explained.why, ...crashCaveat(finding.system)],
+    verdict,
+    headline: conditionOf(finding) + headline,
+    why: [...why, ...crashCaveat(finding.system)],
   };
 }
 
@@ -81,7 +84,7 @@ function withDifferences(explained: Explained, finding: Finding): Explained {
       why,
     };
   }
-  if (headline === SAME_SETTINGS) return { verdict, headline, why };
+  if (explained.onlyEqualises === true) return { verdict, headline, why };
   return { verdict, headline: `${headline}. The servers’ settings also differ`, why };
 }
 
@@ -197,7 +200,8 @@ function changed(finding: Finding): Explained {
     const headline = finding.mixed
       ? SAME_SETTINGS
       : `Keep the election timeout, and ${enables ? 'enable PreVote' : 'adjust the other settings'}`;
-    return { verdict: 'adjust', headline, why: [...problems, `With the recommended settings ${downtime}.`] };
+    const why = [...problems, `With the recommended settings ${downtime}.`];
+    return { verdict: 'adjust', headline, why, onlyEqualises: finding.mixed !== undefined };
   }
   const isSlower = (to.p99DowntimeMs ?? Infinity) > (from.p99DowntimeMs ?? Infinity);
   const why = [

@@ -9,6 +9,7 @@ import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adv
 import { JITTER } from '../../../shared/predict/caveatWords';
 import type { Hardship } from '../../../shared/predict/hardship';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
+import { isSamePace } from '../../../shared/predict/sameSetting';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
@@ -51,7 +52,7 @@ export async function builtInRecommendation(
     });
   const { lead, effect, proviso } = tradeParts;
   const settingsAt = (timeouts: Timeouts) => ({ ...settings, ...timingAt(timeouts, settings) });
-  const changesPace = recommended.minMs !== current.minMs || recommended.heartbeatMs !== current.heartbeatMs;
+  const changesPace = !isSamePace(recommended, current);
   const needsReason = changesPace || recommended.maxMs - recommended.minMs < fragileWidthMs;
   return {
     settings: settingsAt(recommended),
