@@ -55,10 +55,10 @@ it('the loop draws ten frames per second without the focus, and thirty when it r
   loop.add(drawing('ring', 0, 2));
   hasFocus.mockReturnValue(false);
   expect(strides(60)).toEqual([6]);
-  expect(loop.readings).toEqual({ fps: 10, drawP95Ms: 2 });
+  expect(loop.fps).toBe(10);
   hasFocus.mockReturnValue(true);
   expect(strides(60)).toEqual([2]);
-  expect(loop.readings.fps).toBe(30);
+  expect(loop.fps).toBe(30);
 });
 
 it('the loop skips a frame that began during its rest', () => {

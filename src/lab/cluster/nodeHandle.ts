@@ -22,7 +22,7 @@ export interface NodeListener {
   died(node: NodeHandle, why: string): void;
 }
 
-const INITIAL_STATUS: NodeStatus = {
+export const INITIAL_STATUS: NodeStatus = {
   role: 'follower',
   currentTerm: 0,
   votedFor: null,

@@ -94,7 +94,7 @@ async function untilCommitted(cluster: Cluster, server: NodeId, change: Membersh
 }
 
 /** Waits until `holds` returns true, checking on every cluster state change, or until `withinMs` has elapsed. */
-async function until(cluster: Cluster, holds: () => boolean, withinMs: number): Promise<void> {
+export async function until(cluster: Cluster, holds: () => boolean, withinMs: number): Promise<void> {
   if (holds()) return;
   await new Promise<void>((resolve) => {
     const end = (): void => {

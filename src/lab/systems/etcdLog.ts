@@ -2,18 +2,13 @@ import { z } from 'zod';
 import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role, RoleReason, VoteReason } from '../../shared/cluster/facts';
 import type { LogReader, MessageReader, NodeLookup } from './adapter';
+import { translate, type Translation } from './translation';
 
 /** A JSON log line that etcd writes with `--logger=zap`. */
 const lineSchema = z.object({ ts: z.string(), msg: z.string() });
 
 const ID = '([0-9a-f]+)';
 const LOG = String.raw`\[logterm: (\d+), index: (\d+)(?:, vote: [0-9a-f]+)?\]`;
-
-/** A log pattern of etcd's Raft (raft.go and node.go, 3.4 to 3.6), and its translation into node events. */
-type Translation = readonly [
-  words: RegExp,
-  read: (found: readonly string[], state: MemberState) => readonly Fact[],
-];
 
 interface MemberState {
   role: Role;
@@ -47,11 +42,7 @@ export function etcdMessageReader(nodeOf: NodeLookup): MessageReader {
       state.quorumLost = true;
       return null;
     }
-    for (const [words, read] of TRANSLATIONS) {
-      const found = words.exec(message);
-      if (found !== null) return { facts: read(found.slice(1), state) };
-    }
-    return null;
+    return translate(message, TRANSLATIONS, state);
   };
 }
 
@@ -66,7 +57,8 @@ function lineOf(text: string): { wallMs: number; message: string } | null {
   }
 }
 
-const TRANSLATIONS: readonly Translation[] = [
+/** The log patterns of etcd's Raft (raft.go and node.go, 3.4 to 3.6). */
+const TRANSLATIONS: readonly Translation<MemberState>[] = [
   [
     / is starting a new election at term \d+/,
     // etcd's log gives neither the timer's deadline nor its lateness, so both are placeholders.

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { NodeStatus } from '../../shared/cluster/control/toLab';
 import type { Fact } from '../../shared/cluster/facts';
+import { INITIAL_STATUS } from '../cluster/nodeHandle';
 
 /** An external member's status as derived from its log output. Log indexes stay 0, as the output omits them. */
 export class MemberStatus {
@@ -9,18 +10,7 @@ export class MemberStatus {
 
   constructor(id: NodeId, currentTerm: number) {
     this.#id = id;
-    this.#status = {
-      role: 'follower',
-      currentTerm,
-      votedFor: null,
-      leader: null,
-      commitIndex: 0,
-      lastLogIndex: 0,
-      electionFromMs: null,
-      electionDeadlineMs: null,
-      votesGranted: [],
-      lostElection: false,
-    };
+    this.#status = { ...INITIAL_STATUS, currentTerm };
   }
 
   get now(): NodeStatus {

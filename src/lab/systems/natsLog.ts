@@ -1,6 +1,7 @@
 import type { NodeId } from '../../shared/basics/ids';
-import type { Fact, Role } from '../../shared/cluster/facts';
+import type { Role } from '../../shared/cluster/facts';
 import type { LogReader, MessageReader, NodeLookup } from './adapter';
+import { startsElection, translate, type Translation } from './translation';
 
 /** Matches a `nats-server -D` log line: `[pid] date time [DBG]`, an optional `RAFT […]` prefix, and the message. */
 const LINE =
@@ -34,29 +35,12 @@ export function natsMessageReader(nodeOf: NodeLookup): MessageReader {
   const state: MemberState = { role: 'follower', term: 0, asked: null, nodeOf };
   return (message) => {
     if (message === 'JetStream cluster no metadata leader') return { facts: [], leaderLost: true };
-    for (const [words, read] of TRANSLATIONS) {
-      const found = words.exec(message);
-      if (found !== null) return { facts: read(found.slice(1), state) };
-    }
-    return null;
+    return translate(message, TRANSLATIONS, state);
   };
 }
 
-const TRANSLATIONS: readonly (readonly [
-  words: RegExp,
-  read: (found: readonly string[], state: MemberState) => readonly Fact[],
-])[] = [
-  [
-    /^Sending out voteRequest \{term:(\d+)/,
-    ([term], state) => {
-      state.role = 'candidate';
-      state.term = Number(term);
-      return [
-        { type: 'timerFired', timer: 'election', deadlineMs: 0, lateMs: 0 },
-        { type: 'roleChanged', role: 'candidate', term: state.term, reason: 'electionTimeout' },
-      ];
-    },
-  ],
+const TRANSLATIONS: readonly Translation<MemberState>[] = [
+  [/^Sending out voteRequest \{term:(\d+)/, startsElection],
   [
     /^Received a voteRequest &\{term:(\d+) .*candidate:(\w+)/,
     ([asked, peer = ''], state) => {

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role, VoteReason } from '../../shared/cluster/facts';
 import type { LogReader, MessageReader, NodeLookup } from './adapter';
+import { startsElection, translate, type Translation } from './translation';
 
 /** Added to a node id to form the first four hex digits of its OVSDB server id, the part that appears in logs. */
 const CALLED = 0xc000;
@@ -37,29 +38,12 @@ export function ovsdbLogReader(id: NodeId): LogReader {
 export function ovsdbMessageReader(id: NodeId, lookup: NodeLookup): MessageReader {
   const state: MemberState = { id, role: 'follower', term: 0, asked: null, lookup };
   return (message) => {
-    for (const [words, read] of TRANSLATIONS) {
-      const found = words.exec(message);
-      if (found !== null) return { facts: read(found.slice(1), state) };
-    }
-    return null;
+    return translate(message, TRANSLATIONS, state);
   };
 }
 
-const TRANSLATIONS: readonly (readonly [
-  words: RegExp,
-  read: (found: readonly string[], state: MemberState) => readonly Fact[],
-])[] = [
-  [
-    /^term (\d+): .*starting election$/,
-    ([term], state) => {
-      state.role = 'candidate';
-      state.term = Number(term);
-      return [
-        { type: 'timerFired', timer: 'election', deadlineMs: 0, lateMs: 0 },
-        { type: 'roleChanged', role: 'candidate', term: state.term, reason: 'electionTimeout' },
-      ];
-    },
-  ],
+const TRANSLATIONS: readonly Translation<MemberState>[] = [
+  [/^term (\d+): .*starting election$/, startsElection],
   [
     /^term (\d+): elected leader/,
     ([term], state) => {

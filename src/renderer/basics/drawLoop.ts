@@ -7,12 +7,6 @@ export interface Drawing {
   draw(localMs: number): void;
 }
 
-export interface LoopReadings {
-  readonly fps: number;
-  /** 95th percentile of the time spent drawing in a frame, ms, over recent frames; null at first. */
-  readonly drawP95Ms: number | null;
-}
-
 /**
  * Least time between frames, ms, which gives 30 and 10 frames per second on a 60 Hz display. Most of a frame's cost is
  * compositing, however little it changes. At 20 per second, heartbeats that are 75 ms apart seem to run backwards.
@@ -24,7 +18,6 @@ const BUDGET_MS = 4;
 const RESTING_CHART_MS = 1900;
 /** Factor by which a rest outlasts `restMs` if no data arrives to end it. */
 const REST_SLACK = 1.5;
-const READINGS_KEPT = 240;
 
 /**
  * The window's single animation loop. Each frame runs the per-frame drawings, then the due throttled ones, most overdue
@@ -38,7 +31,6 @@ export class DrawLoop {
   /** Registered drawings, each with the time of its last draw. */
   readonly #drawings = new Map<Drawing, number>();
   readonly #frameTimes: number[] = [];
-  readonly #costs: number[] = [];
   #running = false;
   /** Earliest time of the next frame. */
   #dueMs = -Infinity;
@@ -77,12 +69,8 @@ export class DrawLoop {
     this.request(this.#frame);
   };
 
-  get readings(): LoopReadings {
-    const sorted = [...this.#costs].sort((a, b) => a - b);
-    return {
-      fps: this.#frameTimes.length,
-      drawP95Ms: sorted[Math.floor(sorted.length * 0.95)] ?? null,
-    };
+  get fps(): number {
+    return this.#frameTimes.length;
   }
 
   readonly #frame = (localMs: number): void => {
@@ -108,7 +96,7 @@ export class DrawLoop {
       if (i > 0 && this.nowMs() - begun >= BUDGET_MS) break;
       this.#draw(drawing, localMs);
     }
-    this.#note(localMs, this.nowMs() - begun);
+    this.#countFrame(localMs);
   };
 
   #draw(drawing: Drawing, localMs: number): void {
@@ -116,11 +104,9 @@ export class DrawLoop {
     drawing.draw(localMs);
   }
 
-  #note(localMs: number, costMs: number): void {
+  #countFrame(localMs: number): void {
     this.#frameTimes.push(localMs);
     while ((this.#frameTimes[0] ?? localMs) <= localMs - 1000) this.#frameTimes.shift();
-    this.#costs.push(costMs);
-    if (this.#costs.length > READINGS_KEPT) this.#costs.shift();
   }
 }
 

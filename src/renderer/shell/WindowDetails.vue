@@ -8,9 +8,9 @@ import { useLabStore } from '../state/cluster/labStore';
 const READ_EVERY_MS = 1000;
 
 const lab = useLabStore();
-const fps = ref(drawLoop.readings.fps);
+const fps = ref(drawLoop.fps);
 const timer = setInterval(() => {
-  fps.value = drawLoop.readings.fps;
+  fps.value = drawLoop.fps;
 }, READ_EVERY_MS);
 onBeforeUnmount(() => {
   clearInterval(timer);

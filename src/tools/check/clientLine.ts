@@ -1,13 +1,13 @@
+import { isRecord } from '../../shared/basics/isRecord';
 import { MAX_TRACE_KEY, MAX_TRACE_NAME, MAX_TRACE_VALUE } from '../../shared/basics/limits';
 import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEvent';
-import { isObject } from './jsonRecord';
 
 /**
  * Fast path for parsing client events, which make up most of a long trace. Accepts only what `traceLineSchema` accepts,
  * with the same result. Returns null otherwise, and the caller falls back to the schema.
  */
 export function quickClientEvent(written: unknown, file: string, line: number): ClientEvent | null {
-  if (!isObject(written)) return null;
+  if (!isRecord(written)) return null;
   const { type, atMs } = written;
   const client = textOf(written['client'], MAX_TRACE_NAME);
   if (client === null || client === '') return null;
@@ -27,7 +27,7 @@ export function quickClientEvent(written: unknown, file: string, line: number): 
 }
 
 function operationOf(written: unknown): ClientOperation | null {
-  if (!isObject(written)) return null;
+  if (!isRecord(written)) return null;
   const { type } = written;
   const key = textOf(written['key'], MAX_TRACE_KEY);
   if (key === null) return null;

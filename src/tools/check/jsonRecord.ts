@@ -33,7 +33,3 @@ export function withExactIntegers(parsed: unknown, text: string, exact: (digits:
     text.replaceAll(LONG_INTEGER, (found, digits?: string) => (digits === undefined ? found : exact(digits))),
   );
 }
-
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../../lab/cluster/cluster';
 import { sendCommand } from '../../../lab/cluster/sendCommand';
 import { perform } from '../../../lab/faults/actions';
+import { until } from '../../../lab/faults/memberActions';
 import { messageOf } from '../../../shared/basics/errors';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { SerialQueue } from '../../../shared/basics/serialQueue';
@@ -124,7 +125,8 @@ export class ClusterCommands {
   async #send(command: ClientCommand): Promise<void> {
     const { operation } = command;
     this.#keys.add(operation.key);
-    if (!this.isInteractive) await this.#leader();
+    if (!this.isInteractive)
+      await until(this.#cluster, () => this.#cluster.members.leader !== null, LEADER_TIMEOUT_MS);
     const outcome = await sendCommand(this.#cluster, command);
     const failures = neededRetry(outcome)
       ? `${detoursInWords(operation, outcome).join(' · ')} · on retry, `
@@ -138,23 +140,6 @@ export class ClusterCommands {
       unknown: `${colors.yellow(word)}: ${rest}`,
     };
     this.print(`${commandInWords(operation)}: ${failures && colors.yellow(failures)}${answer[word]}`);
-  }
-
-  /** Resolves as soon as the cluster has a leader, or after `LEADER_TIMEOUT_MS` without one. */
-  async #leader(): Promise<void> {
-    const { events, members } = this.#cluster;
-    if (members.leader !== null) return;
-    await new Promise<void>((resolve) => {
-      const end = (): void => {
-        clearTimeout(timeout);
-        unsubscribe();
-        resolve();
-      };
-      const timeout = setTimeout(end, LEADER_TIMEOUT_MS);
-      const unsubscribe = events.onChange(() => {
-        if (members.leader !== null) end();
-      });
-    });
   }
 
   #complete(line: string): readonly string[] {

@@ -268,7 +268,6 @@ export const useAdvisorStore = defineStore('advisor', () => {
     stop,
     open,
     adopt,
-    originOf,
     tryLive,
     measureLive,
   };

@@ -5,6 +5,7 @@ import { element, pathThrough, type SvgElement } from '../../../shared/figures/s
 import { text } from '../../../shared/figures/text';
 import { count } from '../../basics/format';
 import type { Series } from '../../state/cluster/series';
+import { overlap } from '../ring/geometry';
 import { haloed } from './halo';
 import { TYPE_PX } from '../ui/typeScale';
 import { fitting, textWidth } from './labels';
@@ -90,8 +91,4 @@ export function lagSvg(piece: Piece, axis: Axis, panel: Panel): SvgElement[] {
     taken.push(box);
     return [line, haloed(text(label, right, bottom, { anchor: 'end', colour, size: SIZE_PX, weight: 520 }))];
   });
-}
-
-function overlap(a: Panel, b: Panel): boolean {
-  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }

@@ -15,7 +15,6 @@ export interface Colours {
   readonly soft: string;
   readonly faint: string;
   readonly line: string;
-  readonly lineStrong: string;
   readonly accent: string;
   readonly warn: string;
   readonly bad: string;
@@ -61,7 +60,6 @@ function readColours(): Colours {
     soft: resolve('--text-soft'),
     faint: resolve('--text-faint'),
     line: resolve('--line'),
-    lineStrong: resolve('--line-strong'),
     accent: resolve('--accent'),
     warn: resolve('--warn'),
     bad: resolve('--bad'),

@@ -13,7 +13,6 @@ export const membershipSchema = z.object({
   learners: z.array(nodeIdSchema),
   committed: z.boolean(),
 });
-export type Membership = Readonly<z.infer<typeof membershipSchema>>;
 
 export const nodeStatusSchema = z.object({
   role: roleSchema,

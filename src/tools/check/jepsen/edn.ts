@@ -1,7 +1,7 @@
 import { parseEDNString } from 'edn-data';
 import { messageOf } from '../../../shared/basics/errors';
+import { isRecord } from '../../../shared/basics/isRecord';
 import { MAX_DEPTH } from '../../../shared/basics/limits';
-import { isObject } from '../jsonRecord';
 import { BadLine } from '../traceParser';
 import { plainEdn } from './plainEdn';
 
@@ -47,7 +47,7 @@ function respelled(token: string): string {
 /** Returns the name of an EDN keyword or of its JSON equivalent, a string; null for any other value. */
 export function keywordOf(value: unknown): string | null {
   if (typeof value === 'string') return value;
-  return isObject(value) && typeof value['key'] === 'string' ? value['key'] : null;
+  return isRecord(value) && typeof value['key'] === 'string' ? value['key'] : null;
 }
 
 export function isPair(value: unknown): value is readonly [unknown, unknown] {
@@ -65,7 +65,7 @@ export function printEdn(value: unknown, line: number, depth = 0): string {
   if (depth > MAX_DEPTH) throw new BadLine(line, `it has more than ${MAX_DEPTH} levels of nesting`);
   const print = (inner: unknown): string => printEdn(inner, line, depth + 1);
   if (Array.isArray(value)) return `[${value.map(print).join(' ')}]`;
-  if (!isObject(value)) return 'nil';
+  if (!isRecord(value)) return 'nil';
   const { key, sym, char, tag, val, set, map } = value;
   if (typeof key === 'string') return `:${key}`;
   if (typeof sym === 'string') return sym;

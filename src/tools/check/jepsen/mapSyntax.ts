@@ -1,4 +1,5 @@
-import { isObject, parseJsonRecord, withExactIntegers } from '../jsonRecord';
+import { isRecord } from '../../../shared/basics/isRecord';
+import { parseJsonRecord, withExactIntegers } from '../jsonRecord';
 import { BadLine, type TraceParser } from '../traceParser';
 import { keywordOf, parseEdn } from './edn';
 import type { OnRecord } from './historyParser';
@@ -32,7 +33,7 @@ export function jsonSyntax(onRecord: OnRecord): TraceParser {
       text,
       (digits) => `{"${INTEGER}":"${digits}"}`,
     );
-    if (!isObject(record)) throw new BadLine(line, 'expected an operation in braces');
+    if (!isRecord(record)) throw new BadLine(line, 'expected an operation in braces');
     const { process, type, f, key, value } = record;
     onRecord(
       { process: asEdn(process), type: asEdn(type), f: asEdn(f), key: asEdn(key), value: asEdn(value) },
@@ -43,7 +44,7 @@ export function jsonSyntax(onRecord: OnRecord): TraceParser {
 
 function asEdn(json: unknown): unknown {
   if (Array.isArray(json)) return json.map(asEdn);
-  if (!isObject(json)) return json;
+  if (!isRecord(json)) return json;
   const digits = json[INTEGER];
   if (typeof digits === 'string') return { sym: digits };
   return { map: Object.entries(json).map(([key, value]) => [key, asEdn(value)]) };
