@@ -1,6 +1,7 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import type { Cluster } from '../cluster/cluster';
 import type { MembershipChange } from '../cluster/clusterMembership';
+import { until } from '../cluster/until';
 import { titleOf } from './processActions';
 
 /**
@@ -91,20 +92,4 @@ async function untilCommitted(cluster: Cluster, server: NodeId, change: Membersh
     if (leader !== null) cluster.members.send(leader, { type: 'changeServers', change, server });
     await until(cluster, isCommitted, ASK_EVERY_MS);
   }
-}
-
-/** Waits until `holds` returns true, checking on every cluster state change, or until `withinMs` has elapsed. */
-export async function until(cluster: Cluster, holds: () => boolean, withinMs: number): Promise<void> {
-  if (holds()) return;
-  await new Promise<void>((resolve) => {
-    const end = (): void => {
-      clearTimeout(timeout);
-      unsubscribe();
-      resolve();
-    };
-    const timeout = setTimeout(end, cluster.clock.realMs(withinMs));
-    const unsubscribe = cluster.events.onChange(() => {
-      if (holds()) end();
-    });
-  });
 }

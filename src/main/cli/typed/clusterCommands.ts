@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../lab/cluster/cluster';
 import { sendCommand } from '../../../lab/cluster/sendCommand';
+import { until } from '../../../lab/cluster/until';
 import { perform } from '../../../lab/faults/actions';
-import { until } from '../../../lab/faults/memberActions';
 import { messageOf } from '../../../shared/basics/errors';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { SerialQueue } from '../../../shared/basics/serialQueue';
