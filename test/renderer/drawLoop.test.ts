@@ -52,7 +52,7 @@ it.each([
 
 it('the loop draws ten frames per second without the focus, and thirty when it returns', () => {
   const { loop, drawing, strides, hasFocus } = setUp();
-  loop.add(drawing('ring', 0, 2));
+  loop.add(drawing('ring', 0));
   hasFocus.mockReturnValue(false);
   expect(strides(60)).toEqual([6]);
   expect(loop.fps).toBe(10);

@@ -1,6 +1,7 @@
 import { BULK_KEYS, bulkKey } from '../../shared/cluster/loadKeys';
 import type { Load } from '../../shared/cluster/load';
 import type { Random } from '../../node/random';
+import { firstIndex } from '../../shared/delays/histogram';
 import type { Job } from './clients';
 
 /** Default value size for a load that specifies only a share of reads or a key skew, bytes. */
@@ -26,12 +27,6 @@ function zipfian(count: number, skew: number, random: Random): () => number {
   }
   return () => {
     const drawn = random() * sum;
-    let [from, to] = [0, count - 1];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if ((upTo[middle] ?? sum) > drawn) to = middle;
-      else from = middle + 1;
-    }
-    return from + 1;
+    return firstIndex(count - 1, (at) => (upTo[at] ?? sum) > drawn) + 1;
   };
 }

@@ -1,4 +1,5 @@
 import type { LogIndex, NodeId, Term } from '../../shared/basics/ids';
+import { firstIndex } from '../../shared/delays/histogram';
 import type { ClusterClock } from '../basics/clusterClock';
 import type { LogReport, LogWrite } from '../../shared/cluster/logReport';
 
@@ -109,13 +110,7 @@ export class DiskLog {
 }
 
 function runAt<R extends Run>(runs: readonly R[], index: LogIndex): R | undefined {
-  let [low, high] = [0, runs.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((runs[middle]?.fromIndex ?? Infinity) <= index) low = middle + 1;
-    else high = middle;
-  }
-  return runs[low - 1];
+  return runs[firstIndex(runs.length, (at) => (runs[at]?.fromIndex ?? Infinity) > index) - 1];
 }
 
 function cutFrom(runs: Run[], index: LogIndex): void {

@@ -1,4 +1,5 @@
 import type { Ascending } from '../../shared/basics/quantile';
+import { firstIndex } from '../../shared/delays/histogram';
 
 /**
  * The share of samples at or below `x`: the empirical distribution function. Capped trials count as above every x.
@@ -8,14 +9,7 @@ import type { Ascending } from '../../shared/basics/quantile';
 export function shareAtOrBelow(samples: Ascending, x: number, censored = 0): number | null {
   const n = samples.size + censored;
   if (n === 0) return null;
-  let low = 0;
-  let high = samples.size;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((samples.at(middle) ?? Infinity) <= x) low = middle + 1;
-    else high = middle;
-  }
-  return low / n;
+  return firstIndex(samples.size, (at) => (samples.at(at) ?? Infinity) > x) / n;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { StampedFact } from '../../../shared/cluster/facts';
+import { firstIndex } from '../../../shared/delays/histogram';
 import { isNotable, stepInWords, stepsOf, type Step } from './steps';
 import { drawLoop } from '../../basics/drawLoop';
 import type { Past } from './history';
@@ -193,12 +194,5 @@ function walkThrough(past: Past | null, toMs: number): Walk | null {
 
 /** Returns the index of the last step at or before `ms`, or -1 if there is none. */
 function indexAt(steps: readonly Step[], ms: number): number {
-  let low = 0;
-  let high = steps.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((steps[middle]?.atMs ?? Infinity) <= ms) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return firstIndex(steps.length, (at) => (steps[at]?.atMs ?? Infinity) > ms) - 1;
 }

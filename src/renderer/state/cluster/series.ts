@@ -1,3 +1,5 @@
+import { firstIndex } from '../../../shared/delays/histogram';
+
 /**
  * Non-reactive time series: a ring buffer of the newest `capacity` samples. A sample older than the previous one is
  * ignored. A NaN value starts a gap.
@@ -68,14 +70,7 @@ export class Series {
 
   /** Index of the first sample at or after a time; `length` when there is none. */
   firstFrom(timeMs: number): number {
-    let low = 0;
-    let high = this.#length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.time(middle) < timeMs) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstIndex(this.#length, (at) => this.time(at) >= timeMs);
   }
 
   /** The value that held at a time: the newest sample at or before it; null before the first and in a gap. */
