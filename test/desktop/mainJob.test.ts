@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { COMPARE_PATIENCE_MS, storeEarlierTrials } from '../e2e/earlierTrials';
 import { expectEvent } from '../e2e/labWindow';
 import { ARTIFACTS } from '../e2e/support';
 import { isAlive } from '../processes/support';
@@ -14,6 +15,7 @@ let window: DesktopWindow;
 
 beforeAll(async () => {
   folder = new AppFolder();
+  await storeEarlierTrials(folder.runs);
   window = await DesktopWindow.launch(folder, { env: { RAFT_LAB_LAUNCH_FILE: folder.launchFile } });
 });
 afterEach(() => {
@@ -92,7 +94,6 @@ it('the application menu crashes the leader, and another is elected', async () =
 });
 
 it('a typed range retunes the running cluster', async () => {
-  // Nearly half of the elections split at this range, so chance cannot change the verdict of the comparison.
   await window.set('to', 190);
   await expectEvent(window.page, 'election timeout 150–300 ms → 150–190 ms');
 });
@@ -103,17 +104,13 @@ it('Compare applies the better of two ranges, moves no panel, and blocks sleep o
   expect(await main.innerText()).toMatch(/^Compare/);
   expect(folder.calls('sleep')).toEqual([]);
   const layouts = await window.page.evaluateHandle(watchLayouts);
-  // A machine that is too slow for a p99 within the time limit is offered the comparison again.
-  do {
-    await main.click();
-    await window.field('Measuring').waitFor();
-    await window.field('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
-    await window.verdict.getByText(/^(Comparing two ranges|Measuring)/).waitFor({ state: 'detached' });
-  } while (!(await main.innerText()).startsWith('Export'));
+  await main.click();
+  await window.field('Measuring').waitFor();
+  await window.field('Measuring').waitFor({ state: 'detached', timeout: COMPARE_PATIENCE_MS });
   await window.verdict.getByText(/^150–500 ms is best/).waitFor();
   expect(await window.field('to').inputValue()).toBe('500');
   expect(await layouts.jsonValue()).toEqual([expect.stringContaining('width')]);
-  await expect.poll(() => folder.calls('sleep').join()).toMatch(/^(prevent-app-suspension,allowed,?)+$/);
+  await expect.poll(() => folder.calls('sleep')).toEqual(['prevent-app-suspension', 'allowed']);
   await window.page.screenshot({ path: join(ARTIFACTS, 'electron-comparison.png') });
 });
 

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
+import { COMPARE_PATIENCE_MS, EARLIER_TRIALS, storeEarlierTrials } from './earlierTrials';
 import { expectEvent, LabWindow } from './labWindow';
 import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
 
@@ -12,8 +13,8 @@ let window: LabWindow;
 let firstPlaces: Awaited<ReturnType<typeof places>>;
 
 beforeAll(async () => {
-  // Nearly half of the elections split at this range, so chance cannot change the verdict.
   lab = await serveLab({ cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 190 } });
+  await storeEarlierTrials(lab.runsFolder);
   browser = await launchChromium();
   window = await LabWindow.open(browser, lab.url);
   await window.page.setViewportSize({ width: 1280, height: 640 });
@@ -104,13 +105,9 @@ it('one drag reaches the recommended range and changes the cluster once, and a c
 });
 
 it('one click compares two ranges and applies the better, and a second saves the comparison', async () => {
-  const main = window.field('Comparison').locator('.primary');
-  // A machine that is too slow for a p99 within the time limit is offered the comparison again.
-  do {
-    await main.click();
-    await expectNothingMoved(/^(Comparing two ranges|Measuring)/);
-    await window.field('Measuring').waitFor({ state: 'detached', timeout: 180_000 });
-  } while (!(await main.innerText()).startsWith('Export'));
+  await window.field('Comparison').locator('.primary').click();
+  await expectNothingMoved(/^Comparing two ranges/);
+  await window.field('Measuring').waitFor({ state: 'detached', timeout: COMPARE_PATIENCE_MS });
   await expectNothingMoved(/^150–500 ms is best/);
   expect(await window.field('to').inputValue()).toBe('500');
   const rows = await window.export('Export comparison');
@@ -118,6 +115,10 @@ it('one click compares two ranges and applies the better, and a second saves the
     { label: '150-190 ms', best_measured: 'false', recommended: 'false', current: 'false' },
     { label: '150-500 ms', best_measured: 'true', recommended: 'true', current: 'true' },
   ]);
+  for (const row of rows) {
+    expect(row['pooled_runs'].split(' ')).toHaveLength(2);
+    expect(Number(row['trials'])).toBeGreaterThan(EARLIER_TRIALS);
+  }
   expect(await window.exportTrials()).toHaveLength(Number(rows[1]!['trials']));
 });
 

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import type { Cluster } from '../../src/lab/cluster/cluster';
 import { runSideBySide } from '../../src/lab/processes/runSideBySide';
 import { loadTrials } from '../../src/lab/runs/library';
 import { RunRecorder } from '../../src/lab/runs/recorder';
@@ -8,8 +9,12 @@ import { scratchFolder, spawner } from './support';
 
 const MAXIMA = [450, 600];
 
-/** Runs two ranges until each has `least` trials. Returns the maximum timeout of each trial, in order of arrival. */
-async function runUntil(least: number, method, isUndone = (_arrived) => false) {
+/**
+ * Runs two ranges until each has enough trials. Returns the maximum timeout of each trial, in order of arrival.
+ *
+ * @param more the further trials that each range needs once all clusters have stopped
+ */
+async function runUntil(least: number, method, more = 0) {
   const { path, remove } = await scratchFolder();
   onTestFinished(remove);
   const arrived: number[] = [];
@@ -19,6 +24,7 @@ async function runUntil(least: number, method, isUndone = (_arrived) => false) {
         ...DEFAULT_SETTINGS,
         nodes: 3,
         durability: 'os',
+        latency: { kind: 'fixed', ms: 15 },
         electionTimeoutMinMs: 300,
         electionTimeoutMaxMs,
       };
@@ -30,8 +36,21 @@ async function runUntil(least: number, method, isUndone = (_arrived) => false) {
     }),
   );
   const countOf = (maxMs) => arrived.filter((one) => one === maxMs).length;
-  const isDecided = () => MAXIMA.every((maxMs) => countOf(maxMs) >= least) && !isUndone(arrived);
-  const summaries = await runSideBySide(runs, { spawner, signal: new AbortController().signal, isDecided });
+  const clusters: Cluster[] = [];
+  let wanted = least;
+  const hasEnough = () => MAXIMA.every((maxMs) => countOf(maxMs) >= wanted);
+  const summaries = await runSideBySide(runs, {
+    spawner,
+    signal: new AbortController().signal,
+    onCluster: (cluster) => clusters.push(cluster),
+    isDecided: () => {
+      if (more > 0 && wanted === least && hasEnough() && clusters.every(({ isStopped }) => isStopped))
+        wanted = Math.max(...MAXIMA.map(countOf)) + more;
+      return hasEnough();
+    },
+  });
+  expect(wanted).toBeGreaterThanOrEqual(least + more);
+  expect(hasEnough()).toBe(true);
   for (const [at, { recorder }] of runs.entries()) {
     const stored = (await loadTrials(path, recorder.runId)).map((trial) => trial.electionTimeoutMaxMs);
     expect(stored).toEqual(Array(countOf(MAXIMA[at])).fill(MAXIMA[at]));
@@ -47,19 +66,8 @@ it('two fast runs share the clusters, so their trials arrive mixed', async () =>
   expect(arrived.length).toBeLessThan(5000);
 });
 
-it('both runs continue if a trial that was still running undoes the decision', async () => {
-  let decidedAt = 0;
-  let arrived: number[] = [];
-  // On a busy machine, no trial may be running at the decision, which then rightly stands.
-  for (let attempt = 0; attempt < 3 && arrived.length === decidedAt; attempt++) {
-    decidedAt = 0;
-    arrived = await runUntil(20, { fast: true }, ({ length }) => {
-      decidedAt ||= length;
-      return length > decidedAt && length < decidedAt + 200;
-    });
-  }
-  expect(arrived.length).toBeGreaterThanOrEqual(decidedAt + 200);
-  expect(new Set(arrived.slice(decidedAt + 100))).toEqual(new Set(MAXIMA));
+it('both runs continue if the decision is undone after their last trials', async () => {
+  expect((await runUntil(2, { fast: true }, 3)).length).toBeGreaterThanOrEqual(2 * (2 + 3));
 });
 
 it('two runs with a process per node take turns of ten trials', async () => {
