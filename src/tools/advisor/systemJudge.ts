@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto';
+import { cached, LruCache } from '../../shared/basics/cache';
 import type { NodeId } from '../../shared/basics/ids';
 import { wilson } from '../../shared/basics/proportion';
 import {
@@ -48,6 +50,9 @@ interface Run {
   readonly crashes?: number;
 }
 
+/** Stalls, observed elections and the current configuration change the advice, but no setting's failovers. */
+const simulations = new LruCache<Readonly<FailoverCounts>>(100);
+
 /** Evaluates a system's settings against the goals in one environment, using the system's own election rules. */
 export class SystemJudge {
   readonly request: AdviceRequest;
@@ -63,6 +68,8 @@ export class SystemJudge {
   readonly #lossyHardships: Hardships | null;
   readonly #concession: Concession;
   readonly #crashes: number;
+  /** A hash, because measured delays can have thousands of samples. */
+  readonly #environmentKey: string;
   /** Cache of evaluated settings, by their text. Simulations that stopped early are not cached. */
   readonly #known = new Map<string, JudgedSetting>();
 
@@ -83,6 +90,10 @@ export class SystemJudge {
     this.#hardships = systemHardships(environment);
     this.#lossyHardships = environment.loss > 0 ? systemHardships(environment, environment.loss) : null;
     this.#concession = concession;
+    this.#environmentKey = hash(
+      'sha256',
+      JSON.stringify({ ...environment, stalls: null, writesPerSecond: null }),
+    );
     this.#crashes = FAILOVER_GOALS.some((name) => this.goal[name] < Infinity) ? CRASHES_FOR_A_GOAL : CRASHES;
   }
 
@@ -194,15 +205,15 @@ export class SystemJudge {
     const { leader, down, screens = false, seed = FIXED_SEED, crashes: mostCrashes = this.#crashes } = run;
     const { p99DowntimeMs, splitVotes } = this.goal;
     let slow = 0;
-    return simulateFailovers(
-      rules,
-      { ...this.request.environment, leader, down },
-      seed,
-      ({ crashes, split, capped }, last) => {
-        if (crashes >= mostCrashes || capped >= MOST_GIVEN_UP) return true;
-        if (last.downtimeMs >= p99DowntimeMs) slow += 1;
-        return screens && (exceeds(slow, crashes, SLOWEST_SHARE) || exceeds(split, crashes, splitVotes));
-      },
+    const isDone: Parameters<typeof simulateFailovers>[3] = ({ crashes, split, capped }, last) => {
+      if (crashes >= mostCrashes || capped >= MOST_GIVEN_UP) return true;
+      if (last.downtimeMs >= p99DowntimeMs) slow += 1;
+      return screens && (exceeds(slow, crashes, SLOWEST_SHARE) || exceeds(split, crashes, splitVotes));
+    };
+    const limits = screens ? [p99DowntimeMs, splitVotes] : [Infinity, Infinity];
+    const key = JSON.stringify([this.#environmentKey, rules, leader, down, seed, mostCrashes, limits]);
+    return cached(simulations, key, () =>
+      simulateFailovers(rules, { ...this.request.environment, leader, down }, seed, isDone),
     );
   }
 

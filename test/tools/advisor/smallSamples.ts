@@ -1,9 +1,10 @@
 import { onTestFinished } from 'vitest';
 import { Failovers, type Failover } from '../../../src/lab/simulation/failover';
+import { cached, LruCache } from '../../../src/shared/basics/cache';
 
 /**
  * For the rest of the test, every simulation repeats its first crashes instead of simulating more. Use this only for
- * properties of `systemAdvice` that hold for any sample: predictions of the built-in nodes are cached beyond a test.
+ * statements that hold for any sample. The test gets caches of its own, so that no other test sees its figures.
  *
  * @param crashes the number of different crashes per simulation
  */
@@ -17,7 +18,16 @@ export function useSmallSamples(crashes: number): void {
     if (sample.length === 0) samples.set(this, sample);
     return (sample[stream % crashes] ??= original.value.call(this, stream));
   };
+  const sharedCaches = Object.getOwnPropertyDescriptors(LruCache.prototype);
+  const ownCaches = new WeakMap<object, Map<string, unknown>>();
+  LruCache.prototype.get = function (key) {
+    return ownCaches.get(this)?.get(key);
+  };
+  LruCache.prototype.set = function (key, value) {
+    cached(ownCaches, this, () => new Map()).set(key, value);
+  };
   onTestFinished(() => {
+    Object.defineProperties(LruCache.prototype, sharedCaches);
     Object.defineProperty(Failovers.prototype, 'next', original);
   });
 }
