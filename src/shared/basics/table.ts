@@ -14,6 +14,7 @@ const LINES_LOOKED_AT = 50;
 /** Maximum number of escaped quotes in one cell. Each one uses stack space in the regular expression for cells. */
 const MAX_QUOTES = 1_000_000;
 const DELIMITERS = [';', '\t', '|'] as const;
+const EMPHASIS = /(?<![\p{L}\p{N}])(\*{1,3}|_{1,3}|`)([^\s*].{0,200}?)\1(?![\p{L}\p{N}](?<=_.))/gu;
 
 /**
  * Detects a table's column separator. A space counts only after a quoted cell, as R writes it. The comma is the last
@@ -68,7 +69,8 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
       );
     }
     const [, quoted, plain = '', end = ''] = found;
-    cells.push(quoted === undefined ? plain.trim() : quoted.replaceAll('""', '"').trim());
+    const content = (quoted?.replaceAll('""', '"') ?? plain).trim();
+    cells.push(delimiter === '|' ? withoutEmphasis(content) : content);
     withinColumns(cells);
     line += quoted?.match(/\r\n|\n|\r/g)?.length ?? 0;
     if (end === delimiter) continue;
@@ -79,6 +81,11 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   return rows;
 }
 
+/** Removes Markdown's bold, italics and code marks from a cell. Underscores within a word stay. */
+export function withoutEmphasis(cell: string): string {
+  return cell.replaceAll(EMPHASIS, (_all, _mark, inner: string) => withoutEmphasis(inner));
+}
+
 export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): Cells {
   if (cells.length > MAX_TABLE_COLUMNS) throw tooMany('The file', MAX_TABLE_COLUMNS, 'columns');
   return cells;
@@ -86,7 +93,7 @@ export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): C
 
 /** Whether a cell is empty or part of a separator line such as `---`, as in Markdown and database shells. */
 export function isRule(cell: string): boolean {
-  return /^(?::?[-=+]{2,}:?)?$/.test(cell);
+  return /^(?::?[-=+]{2,}:?|:-:?|-:)?$/.test(cell);
 }
 
 /** Whether a cell is a spreadsheet formula error, in common languages: `#DIV/0!`, `#NAME?`, `#N/A`, `Err:502`. */

@@ -21,6 +21,10 @@ it.each([
   ['one-way delays', 'one-way ms,a,b,c\na,,5,10.25\nb,,,15'],
   ['no corner, as R writes it', '"a" "b" "c"\n"a" 0 10 20.5\n"b" 10 0 30\n"c" 20.5 30 0'],
   ['Markdown', '| | a | b | c |\n|---|---|---|---|\n| a | | 10 | 20.5 |\n| b | | | 30 |'],
+  [
+    'Markdown with emphasis',
+    '| | `a` | __b__ | *c* (ms) |\n|:-|:-:|-:|--|\n| **a** | * | **10**ms | _20.5_ |\n| **`b`** | | **-** | ***30*** |',
+  ],
 ])('readPlacesMatrix reads %s', (_what, text) => {
   expect(placesIn(text)).toBe('a+b+c@a:b=10@a:c=20.5@b:c=30');
 });

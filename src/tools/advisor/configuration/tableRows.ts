@@ -1,3 +1,5 @@
+import { withoutEmphasis } from '../../../shared/basics/table';
+
 /** Matches a table row with borders, or a row of TiDB's SHOW CONFIG in batch or CSV format. */
 const ROW = /^[ \t]*(?:[|│].*[|│]|"?(?:tikv|pd|tidb|tiflash)"?[ \t,;|]+"?[\w.-]+:\d+)/;
 /** A row that the mysql client prints vertically (`\G`). */
@@ -18,7 +20,7 @@ export function tableRows(text: string): { readonly rows: readonly Row[]; readon
   for (const line of text.replaceAll(VERTICAL_ROW, '| $1 | $2 | $3 | $4 |').split('\n')) {
     const separator = /[|│]/.test(line) ? /[|│]/ : /[\s,;]/;
     const cells = ROW.test(line)
-      ? line.split(separator).map((cell) => cell.replaceAll(/["`]/g, '').trim())
+      ? line.split(separator).map((cell) => withoutEmphasis(cell).replaceAll(/["`]/g, '').trim())
       : [];
     const filled = cells.filter((cell) => cell !== '');
     const [name = '', value] = filled.slice(-2);
