@@ -26,6 +26,8 @@ export interface Reply {
 /** The replies of one host in one run, in the order in which the pings were sent. */
 export interface PingSeries extends Pick<Episode, 'intervalMs' | 'isIntervalAssumed' | 'timeoutMs'> {
   readonly replies: readonly Reply[];
+  /** Set if the interval is assumed although the summary has a total time. */
+  readonly isTotalIgnored?: boolean;
 }
 
 /** The least excess over the usual round trip that counts as slow. Its doubles are tried too, to see past jitter. */
@@ -60,7 +62,8 @@ export function longestOf(episodes: readonly Episode[]): Episode | undefined {
 }
 
 function episodesIn(series: PingSeries): Episode[] {
-  const { replies, ...pace } = series;
+  const { replies, intervalMs, isIntervalAssumed, timeoutMs } = series;
+  const pace = { intervalMs, isIntervalAssumed, ...(timeoutMs !== undefined && { timeoutMs }) };
   if (replies.length < 2) return [];
   const sortedMs = Float64Array.from(replies, ({ ms }) => ms).sort();
   // The lower quartile, since an excerpt may consist mostly of the episode.

@@ -78,6 +78,11 @@ export function readPingOutput(text: string, role: DelayRole, wanted?: string): 
       ...notes,
       ...(loss !== null && loss.lost > 0 ? [lossInWords(loss)] : []),
       ...(duplicates > 0 ? [`${plural(duplicates, 'duplicate')} skipped`] : []),
+      ...(episode && series.some(({ isTotalIgnored }) => isTotalIgnored)
+        ? [
+            'the total time is ignored, because some versions of ping print one that is far too short (ping -D shows the interval)',
+          ]
+        : []),
       ...remarks,
     ],
   };

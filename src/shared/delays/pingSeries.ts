@@ -1,4 +1,5 @@
 import type { PingSeries } from './pingEpisode';
+import { totalTimeIn } from './pingTotalTime';
 
 export interface PingLine {
   readonly text: string;
@@ -23,8 +24,6 @@ const WINDOWS_TIMEOUT_MS = 4000;
 const NO_WINDOWS_TIMEOUT = /failure|failed|no response/i;
 /** Captures the time of a reply's arrival in seconds, as `ping -D` and `fping -D` print it. */
 const TIMESTAMP = /^\[(\d{9,11}[.,]\d+)\]/;
-/** Captures the pings sent and the run's duration in ms from the summary on Linux. */
-const ELAPSED = /(?:^|\s)(\d+) [^\d,]+, \d+ [^\d,]+,.{0,200}%.{0,40} (\d+) ?ms\s*$/;
 /** Captures the interval in seconds from a command line. */
 const COMMAND = /(?<![\w-])ping6? .{0,200}?(?<= )-[a-zA-Z]{0,5}i ?(\d*\.?\d+)(?!\S)/;
 
@@ -76,16 +75,23 @@ export function seriesIn(runs: readonly (readonly PingLine[])[]): PingSeries[] {
     if (numbered.length === 0) return [inLineOrder(run)];
     // The command precedes the line that starts its run.
     const command = runs[at - 1]?.slice(-2).map(({ text }) => COMMAND.exec(text)?.[1])[0];
-    const [, sent, elapsedMs] = ELAPSED.exec(run.at(-1)?.text ?? '') ?? [];
+    const commandMs = 1000 * Number(command);
+    const total = totalTimeIn(
+      run.at(-1)?.text ?? '',
+      runs[at + 1]?.find(({ text }) => text.trim() !== '')?.text ?? '',
+      run.flatMap(({ ms }) => ms ?? []),
+      commandMs,
+    );
     return numbered.map(({ answered }) => {
       const lines = [...answered].sort(([a], [b]) => a - b);
       const intervalMs = [
         stampedIntervalMs(lines),
-        Number(elapsedMs) / (Number(sent) - 1),
-        1000 * Number(command),
+        total?.isCredible ? total.intervalMs : NaN,
+        commandMs,
       ].find((ms) => ms > 0 && ms < Infinity);
       return {
         ...(intervalMs === undefined ? USUAL_INTERVAL : { intervalMs, isIntervalAssumed: false }),
+        ...(intervalMs === undefined && total !== null && { isTotalIgnored: true }),
         replies: lines.map(([number, { ms }]) => ({ number, ms: ms ?? 0 })),
       };
     });

@@ -119,3 +119,28 @@ describe('the warning about an episode', () => {
     expect(warning).toMatch(/cures it\.$/);
   });
 });
+
+it.each([
+  ['is too short for replies without "pipe"', 21, 595, '', '', 6000],
+  ['is too short for its "pipe"', 21, 431, ', pipe 2', '', 6000],
+  ['may be miscounted on a fast network', 0.3, 431, '', '', 6000],
+  ['may be miscounted beside a "pipe" from errors', 0.3, 431, ', pipe 4', '', 6000],
+  ['is too short for the command', 0.3, 595, '', '-i 0.2', 1200],
+  ['is too short for the mean gap', 21, 501, ', ipg/ewma 21.000/21.000 ms', '', 126],
+  ['fits its "pipe"', 21, 476, ', pipe 6', '', 24],
+  ['fits a round interval', 0.3, 595, '', '', 30],
+])(
+  'six lost pings last as long as they did if the total time %s',
+  (_what, ms, totalMs, end, flag, pauseMs) => {
+    const lines = [
+      `$ ping ${flag} a`,
+      'PING a (10.0.0.2)',
+      ...unix(Array(120).fill(ms).fill(null, 50, 56)),
+      `120 packets transmitted, 114 received, 5% packet loss, time ${totalMs}ms`,
+      `rtt min/avg/max/mdev = ${ms}/${ms}/${ms}/0.000 ms${end}`,
+    ];
+    const { episode, readAs } = readDelayFile(lines.join('\n'), 'latency');
+    expect(episode?.pauseMs).toBe(pauseMs);
+    expect(readAs.includes('total time is ignored')).toBe(episode?.isIntervalAssumed);
+  },
+);
