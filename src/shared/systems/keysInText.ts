@@ -1,5 +1,6 @@
 import { MAX_VARIABLES, tooMany } from '../basics/limits';
 import { isLogLine } from './logLines';
+import { isMisspelling, wordsOf } from './misspelling';
 import { valueAtStart } from './valueInText';
 import { withoutComments } from './withoutComments';
 
@@ -29,6 +30,7 @@ const BETWEEN = [
   // Matches `name: key` followed by `value: 5`, on the same line or the next.
   String.raw`["']?\s*,?\s*["']?(?:variable-)?value["']?\s*[:=]`,
 ].join('|');
+const ANY_KEY = new RegExp(String.raw`(?<!\.)${BEFORE}(\w[\w.-]{7,200})(?:${BETWEEN})`, 'gm');
 
 /** Matches a mistyped assignment such as `KEY==5000`, `key::5` or `key -> 5`, but not a comparison in code. */
 const UNREADABLE = String.raw`["']?(?:==|[ \t]*(?:::|->|[~;＝：]|==(?=[ \t]*["']?\d\w*["']?[ \t]*$))[ \t]*["']?(?=\d))`;
@@ -129,8 +131,23 @@ export class KeysInText {
     const similar = withSimilar ? [key, lookalikes?.[key]].filter((name) => name !== undefined) : [];
     const names = [...this.#namesOf(key), ...similar.map(namesLike)];
     const pattern = new RegExp(`${BEFORE}(${names.join('|')})(?:${BETWEEN})`, withSimilar ? 'gim' : 'gm');
+    return this.#assignments(key, pattern);
+  }
+
+  /** Lists every number that is assigned to a misspelling of a key. */
+  misspellingsOf(key: string): Assignment[] {
+    const known = new RegExp(
+      `(?:^|\\.)(?:${Object.values(this.#syntax.names ?? {})
+        .flat()
+        .join('|')})$`,
+    );
+    return this.#assignments(key, ANY_KEY, (name) => isMisspelling(name, key) && !known.test(name));
+  }
+
+  #assignments(key: string, pattern: RegExp, isWanted?: (name: string) => boolean): Assignment[] {
     return this.#layers.flat().flatMap((section) =>
       [...section.matchAll(pattern)].flatMap(({ 0: found, 1: name = '', index }) => {
+        if (isWanted?.(name) === false) return [];
         const start = index + found.length;
         const rest = section.slice(start, start + MAX_VALUE_LENGTH);
         const { value } = this.#valueAtStart(rest);
@@ -222,11 +239,6 @@ export class KeysInText {
 }
 
 const shownName = (found: string, key: string): string => (/^[\w.-]+$/.test(found) ? found : key);
-
-/** Returns a pattern, to be matched in any case, for the words of a key with any separators. */
-export function wordsOf(key: string): string {
-  return key.split(/[-_.]|(?<=[a-z])(?=[A-Z])/).join('[-_. ]?');
-}
 
 /** Returns a pattern for a key with a prefix or a unit. A name with more words is taken to be another option. */
 function namesLike(key: string): string {

@@ -1,5 +1,6 @@
 import { inSeries } from '../basics/format';
-import { wordsOf, type KeysInText } from './keysInText';
+import type { KeysInText } from './keysInText';
+import { wordsOf } from './misspelling';
 import { EXPRESSION } from './valueInText';
 
 /** Matches directives that load settings from another file or source. */
@@ -33,18 +34,19 @@ export function originOf(given: KeysInText, system: string): string[] {
   return sentences;
 }
 
-/** Names the variables that only resemble the options, such as those with a role's prefix. Null if none does. */
+/** Names the keys that only resemble the options, being misspelt or having a role's prefix. Null if none does. */
 export function unknownNames(given: KeysInText, system: string): string | null {
   const found = [...given.defaulted].flatMap((key) =>
     given
       .assignmentsOf(key, true)
       .filter(({ words }) => new RegExp(`^(?=\\w*_)\\w*${wordsOf(key)}`, 'i').test(words))
+      .concat(given.misspellingsOf(key))
       .slice(-1)
       .map(({ words }) => ({ words, instead: key + words.slice(words.indexOf('=')) })),
   );
   if (found.length === 0) return null;
   const [were, them] = found.length > 1 ? ['were', 'these values'] : ['was', 'this value'];
-  return `${inSeries(found.map(({ words }) => words))} ${were} not read, because ${system} has no such option. If a template passes ${them} to ${system}, enter: ${found.map(({ instead }) => instead).join(' ')}`;
+  return `${inSeries(found.map(({ words }) => words))} ${were} not read, because ${system} has no such option. If your servers have ${them}, enter: ${found.map(({ instead }) => instead).join(' ')}`;
 }
 
 export function variableInWords(name: string): string {

@@ -30,7 +30,7 @@ export function unusedTimeouts(
   for (const key of new Set(servers.flatMap(({ values }) => [...values.keys()]))) {
     const used = new Set(servers.map(({ values }) => values.get(key)));
     const hasDefault = used.has(null);
-    for (const { value, words } of given.assignmentsOf(key, hasDefault)) {
+    for (const { value, words } of [...given.assignmentsOf(key, hasDefault), ...given.misspellingsOf(key)]) {
       if (used.has(value)) continue;
       unused.set(`${key} ${value}`, words);
       if (hasDefault) replaced.add(key);
