@@ -48,6 +48,26 @@ const FILES: Record<string, [SystemId, string]> = {
     'vault',
     'storage "raft" {\n  node_id = "@"<\n  performance_multiplier = ?>\n}\ndisable_mlock = true',
   ],
+  'Consul JSON on one line': [
+    'consul',
+    '{"bind_addr":"10.0.0.%",<"performance":{"raft_multiplier":?},>"bootstrap_expect":3}',
+  ],
+  'Consul HCL with a shared address': [
+    'consul',
+    'client_addr = "0.0.0.0"\nbind_addr = "[fd00::a%]"<\nperformance { raft_multiplier = ? }>',
+  ],
+  'Nomad JSON with tabs': [
+    'nomad',
+    '{\n\t"name": "@",<\n\t"server": {"raft_multiplier": ?},>\n\t"plugin_dir": "/opt/nomad"\n}',
+  ],
+  'Nomad without a name': [
+    'nomad',
+    'plugin_dir = "/opt/nomad"\nadvertise {\n  rpc = "10.0.0.%"\n}<\nserver { raft_multiplier = ? }>',
+  ],
+  'Vault JSON behind a load balancer': [
+    'vault',
+    '{\n  "api_addr": "https://lb",<\n  "storage": {"raft": {"performance_multiplier": ?}},>\n  "cluster_addr": "https://@:8201"\n}',
+  ],
   TiKV: ['tikv', '[raftstore]\napply-pool-size = 2<\nraft-election-timeout-ticks = 1?>'],
   Kafka: ['kafka', 'process.roles=controller\nnode.id=%<\ncontroller.quorum.fetch.timeout.ms=?000>'],
 };
@@ -251,6 +271,11 @@ it.each<[string, string, SystemId?]>([
     'the file of another system',
     '# /etc/consul.d/a.hcl\ndata_dir = "/c"\n# /etc/nomad.d/a.hcl\ndata_dir = "/n"\nserver { raft_multiplier = 3 }',
     'nomad',
+  ],
+  [
+    'fragments with addresses of several kinds, and an overridden default',
+    '{"bind_addr": "0.0.0.0", "advertise_addr": "192.0.2.1"}\n{"bind_addr": "10.0.0.1"}\n{"performance": {"raft_multiplier": 3}}',
+    'consul',
   ],
 ])('one server is not split by %s', (_kind, text, id) => {
   expect(timeouts(text, id)).toBe(3000);

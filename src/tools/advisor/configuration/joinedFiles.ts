@@ -52,7 +52,7 @@ export function hostsInPaste(
   const boundaries = isScript && /(?<!&)& ?$/m.test(text) ? SCRIPT_BOUNDARIES : boundariesFor(whole.names);
   let count = whole.count;
   for (const boundary of boundaries) {
-    const files = filesOf(id, cut(text, boundary));
+    const files = filesOf(id, cut(text, boundary), whole);
     const servers = byServer(serverFiles(files, whole));
     count = Math.max(count, servers.length);
     const hosts = hostsOf(servers, files);
@@ -80,14 +80,14 @@ function repeatsDocuments(text: string, trees: readonly unknown[]): boolean {
 }
 
 /** Describes the parts of a cut. Returns none if the cut leaves the text whole, or goes through a block. */
-function filesOf(id: SystemId, parts: readonly Part[]): File[] {
+function filesOf(id: SystemId, parts: readonly Part[], whole: ServerMarks): File[] {
   if (parts.length < 2) return [];
   checkReading(parts.length * HOST_COST);
   const isClosed = (text: string): boolean => text.split('{').length === text.split('}').length;
   if (!parts.every(({ text }) => isClosed(withoutComments(text)))) return [];
   return parts.map((part) => ({
     ...part,
-    ...serverMarks(part.text),
+    ...serverMarks(part.text, whole),
     setsTiming: timingIn(id, part.text).size > 0,
   }));
 }

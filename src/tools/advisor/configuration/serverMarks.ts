@@ -2,9 +2,9 @@ import { withoutComments } from '../../../shared/systems/withoutComments';
 
 /** This file finds what a server's configuration has only once. A text that repeats such a mark holds several servers. */
 
-const assigned = (key: string): RegExp =>
+const assigned = (key: string, value = String.raw`\w[\w.:/-]*`): RegExp =>
   new RegExp(
-    String.raw`(?:${key})["']?(?: {0,40}[=:]|(?<=-\w{1,10}) ) {0,40}["']?(\w[\w.:/-]*)(?![^\s"',;}])`,
+    String.raw`(?:${key})["']?(?: {0,40}[=:]|(?<=-\w{1,10}) ) {0,40}["']?(${value})(?![^\s"',;}])`,
     'gm',
   );
 
@@ -16,7 +16,28 @@ const IDENTITIES = [
   String.raw`\bnode[._]id|_NODE_ID`,
   'initial-advertise-peer-urls|INITIAL_ADVERTISE_PEER_URLS',
   String.raw`^(?:advertise[-_]addr|cluster_addr|node-ip)|network:\s+hostname`,
-].map(assigned);
+].map((key) => assigned(key));
+
+/**
+ * Each pattern captures an address of Consul, Nomad or Vault. Different values imply different servers, but an equal one
+ * may be that of a load balancer.
+ */
+const ADDRESSES = [
+  ...[
+    'bind_addr',
+    'advertise_addr',
+    'advertise_addr_ipv4',
+    'advertise_addr_ipv6',
+    'advertise_addr_wan',
+    'serf_lan',
+    'cluster_addr',
+    'api_addr',
+    'client_addr',
+  ].map((key) => String.raw`\b${key}|(?:CONSUL|VAULT)_${key.toUpperCase()}`),
+  ...['rpc', 'serf', 'http'].map((key) => String.raw`\badvertise"?[ =:]{0,40}\{[^}]{0,300}?\b${key}`),
+].map((key) => assigned(key, String.raw`[\w[][\w.:/[\]-]*`));
+/** Matches a default that another file of the same server may override. */
+const ANY_HOST = /(?:^|\/)(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\[::1?\])(?::|$)/;
 
 /** Matches the options that a server sets once, but whose values servers may share. */
 const SET_ONCE =
@@ -36,15 +57,13 @@ export interface ServerMarks {
   readonly names: readonly string[];
   /** The number of servers that the marks imply. */
   readonly count: number;
+  /** The pattern of the address that tells more servers apart than their names do, if any. */
+  readonly address: RegExp | undefined;
 }
 
-export function serverMarks(text: string): ServerMarks {
-  const active = withoutComments(text).replaceAll('\\\n', ' ').replaceAll(PATRONI, '');
-  const identities = IDENTITIES.map((pattern) =>
-    [...new Set(Array.from(active.matchAll(pattern), ([, value = '']) => value))].filter(
-      (value) => value !== 'default',
-    ),
-  );
+/** @param whole the marks of the paste that the text is a part of */
+export function serverMarks(text: string, whole?: ServerMarks): ServerMarks {
+  const active = withUsualIndent(withoutComments(text)).replaceAll('\\\n', ' ').replaceAll(PATRONI, '');
   const repeats = new Map<string, number>();
   // A drop-in replaces the unit's command after an empty ExecStart=, and a template uses only one of its branches.
   const effective = active.replaceAll(/^ExecStart=\s+ExecStart=|\{%-? el(?:se|if)(?:[^{]|\{(?!%))*/gm, '');
@@ -52,6 +71,9 @@ export function serverMarks(text: string): ServerMarks {
     const kind = option ?? section ?? command ?? '';
     repeats.set(kind, (repeats.get(kind) ?? 0) + 1);
   }
+  const named = IDENTITIES.map((pattern) => valuesIn(active, pattern));
+  const address = whole ? whole.address : tellingAddress(effective, named);
+  const identities = [address ? valuesIn(effective, address) : [], ...named];
   const names = identities.reduce((most, values) => (values.length > most.length ? values : most));
   return {
     name: identities.flat()[0],
@@ -60,9 +82,29 @@ export function serverMarks(text: string): ServerMarks {
       ...repeats.keys(),
     ],
     names,
+    address,
     count:
       names.length === 1 || WRITES_FILES.test(active)
         ? names.length
         : [...repeats.values()].reduce((a, b) => Math.max(a, b), names.length),
   };
+}
+
+function valuesIn(text: string, pattern: RegExp): string[] {
+  const values = new Set(Array.from(text.matchAll(pattern), ([, value = '']) => value));
+  return [...values].filter((value) => value !== 'default');
+}
+
+function tellingAddress(text: string, named: readonly (readonly string[])[]): RegExp | undefined {
+  const counts = ADDRESSES.map(
+    (pattern) => valuesIn(text, pattern).filter((one) => !ANY_HOST.test(one)).length,
+  );
+  const most = Math.max(...counts);
+  return most > 1 && named.every(({ length }) => length < most) ? ADDRESSES[counts.indexOf(most)] : undefined;
+}
+
+/** Indents JSON by two spaces, by which the patterns tell a server's own keys from nested ones. */
+function withUsualIndent(text: string): string {
+  const step = /^\{\n([ \t]+)"/m.exec(text)?.[1]?.length ?? 2;
+  return text.replaceAll(/^[ \t]+(?=")/gm, ({ length }) => ' '.repeat((2 * length) / step));
 }
