@@ -268,7 +268,9 @@ function whyPace(finding: Finding): string[] {
     ...(current.minMs < shortestMinMs && !namesReply
       ? [`a vote can take ${duration(shortestMinMs)} to return`]
       : []),
-    ...(meets(goal, 'heartbeatsPerSecond', current.outlook) ? [] : ['heartbeats exceed their limit']),
+    ...(meets(goal, 'heartbeatsPerSecond', current.outlook)
+      ? []
+      : ['the heartbeats to all followers together exceed their limit']),
     ...(meets(goal, 'spuriousPerDay', current.outlook)
       ? []
       : [

@@ -89,7 +89,7 @@ export function goalInWords(name: GoalName, goal: AdviceGoal): string {
     case 'splitVotes':
       return `up to ${threeDigits(100 * goal.splitVotes)}% split votes`;
     case 'heartbeatsPerSecond':
-      return `up to ${threeDigits(goal.heartbeatsPerSecond ?? Infinity)} heartbeats per second`;
+      return `up to ${threeDigits(goal.heartbeatsPerSecond ?? Infinity)} heartbeats per second in total`;
   }
 }
 
@@ -123,7 +123,7 @@ export function adviceFigures(
       dependsOnWrites(request.environment) ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
     ),
     splitVotes: failover,
-    heartbeatsPerSecond: settings,
+    heartbeatsPerSecond: `${settings}, summed over all followers`,
   };
   const figures = GOAL_NAMES.flatMap((name): AdviceFigure[] => {
     const most = goal[name];

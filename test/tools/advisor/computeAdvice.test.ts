@@ -85,6 +85,6 @@ describe('goals that no setting meets', () => {
   it('name the heartbeat limit if that is the obstacle', () => {
     const { recommended, why } = advice({ heartbeatsPerSecond: 20 });
     expect(recommended.feasible).toBe(false);
-    expect(why.at(-1)).toMatch(/^It is enough to allow .*up to 40 heartbeats per second\.$/);
+    expect(why.at(-1)).toMatch(/^It is enough to allow .*up to 40 heartbeats per second in total\.$/);
   });
 });

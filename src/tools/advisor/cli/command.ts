@@ -89,7 +89,7 @@ const FLAGS = {
       number(
         'heartbeats per second',
         { min: 0.1, max: 100_000 },
-        'Maximum heartbeats per second from the leader',
+        'Maximum heartbeats per second from the leader, in total to all followers: 5 nodes with a heartbeat of 100 ms need 40',
       ),
     ),
   }),
