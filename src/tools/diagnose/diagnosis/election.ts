@@ -9,19 +9,23 @@ import { is, leaderIn } from './events';
 import { factsIn, failuresIn } from './failedTerms';
 import { quoted, timeOf, type LogEvent } from './member';
 import { isWithoutLeaderSince, outageBefore } from './outage';
+import { isNewMember } from './startup';
 import type { Verdict } from './verdict';
 
 const MAX_TIMELINE_FACTS = 200;
 const MAX_TIMELINE_MS = 120_000;
 
 export function electionIn(episode: Episode, complaints: Complaints, hasTimeline: boolean): Election {
-  const { won, oldLeader } = episode;
+  const { cluster, won, oldLeader } = episode;
   const verdict = verdictOn(episode);
   const atMs = timeOf(won.first.event);
   const isTimed = atMs !== null && verdict.isWithheld !== true;
   const isStartup = verdict.cause === 'startup';
-  // JetStream's reports of a missing leader count at startup too, unlike the timeouts of a member that waits for peers.
-  const outage = isTimed && (!isStartup || episode.cluster.system === 'nats') ? outageBefore(episode) : null;
+  // JetStream's reports of a missing leader always count, unlike the timeouts of a new member that waits for its peers.
+  const witnesses = cluster.members.filter(
+    (member) => !isStartup || cluster.system === 'nats' || !isNewMember(episode, member),
+  );
+  const outage = isTimed ? outageBefore(episode, witnesses) : null;
   const leaderless = isTimed && !isStartup ? leaderlessIn(episode, verdict) : null;
   const account = verdict.isWithheld === true ? null : accountBefore(episode, verdict, complaints);
   // A single member may have been cut off, so its time without a leader is the cluster's only if it went on to win.

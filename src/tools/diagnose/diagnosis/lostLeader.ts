@@ -66,8 +66,10 @@ function withAbsent(cluster: Cluster, troubles: readonly Trouble[], loss: Loss):
 
 /** Puts the longest lasting time without a leader before the explanation, or in the place of a vague one. */
 function withOutage({ system }: Cluster, troubles: readonly Trouble[], loss: Loss): Loss {
+  // A running peer is not absent, but members that cannot connect to each other still have an outage, however brief.
+  const refused = troubles.filter(({ events }) => [...byPeer(events).values()].some(isRefused));
   const [outage] = troubles
-    .flatMap(({ events }) => outageOf(system, events) ?? [])
+    .flatMap(({ events }) => outageOf(system, events, refused.length > 1 ? { shortestMs: 0 } : {}) ?? [])
     .sort((a, b) => b.ms - a.ms);
   if (outage === undefined) return loss;
   const { since, ms: outageMs, summary } = outage;

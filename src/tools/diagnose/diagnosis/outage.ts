@@ -26,10 +26,10 @@ const FEWEST_NATS_REPORTS = 2;
 /** Shortest time without a leader that counts as an outage if no member is known to be down. */
 export const LASTING_MS = 10_000;
 
-/** Returns the loss of quorum that this election ended, or null if the logs show none. */
-export function outageBefore(episode: Episode): Outage | null {
+/** Returns the loss of quorum that this election ended, or null if the logs of the witnesses show none. */
+export function outageBefore(episode: Episode, witnesses = episode.cluster.members): Outage | null {
   const { members, system, size } = episode.cluster;
-  for (const witness of members) {
+  for (const witness of witnesses) {
     const alone = sinceLastStart(episode.sinceLeader(witness));
     const all = alone.filter(isTimeout);
     const timeouts = isOneOutage(episode, alone) ? all : lastRunOf(all, episode.atMs);
@@ -59,28 +59,44 @@ export function outageBefore(episode: Episode): Outage | null {
     const summary = `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down${size.conditionAt(episode.atMs, voters)}`;
     return { since, ms, isOfCluster: true, summary, down };
   }
-  // The witness is the only member with a log, or else the winner, which is unlikely to have been cut off.
-  const logged = members.filter(({ log }) => log !== null);
-  const witness = logged.length === 1 ? logged[0] : episode.won.leader;
-  if (witness === undefined) return null;
-  const end = episode.won.sightings.get(witness)?.event;
-  if (end === undefined) return null;
-  const events = episode.sinceLeader(witness);
-  return outageOf(system, events, end, isOneOutage(episode, sinceLastStart(events)));
+  const outages = witnesses.flatMap((witness) => {
+    const end = episode.won.sightings.get(witness)?.event;
+    const events = episode.sinceLeader(witness);
+    return (
+      (end && outageOf(system, events, { end, spansGaps: isOneOutage(episode, sinceLastStart(events)) })) ??
+      []
+    );
+  });
+  const others = members.filter((member) => !outages.some(({ since }) => since.member === member));
+  const wasRunning = (member: Member, { atMs }: LogEvent): boolean =>
+    (stretchAt(member, atMs)?.fromMs ?? Infinity) <= atMs &&
+    episode.isLoggedToEnd(member) &&
+    !startsAfter(member, atMs, episode.atMs);
+  // The winner is unlikely to have been cut off. Another member may have been, if a running one saw no outage.
+  return (
+    outages.find(({ since }) => since.member === episode.won.leader) ??
+    outages.find(({ since }) => !others.some((member) => wasRunning(member, since))) ??
+    null
+  );
+}
+
+interface OutageBounds {
+  /** The event in which the member learned of the next leader. */
+  readonly end?: LogEvent;
+  /** Whether the member is known to have had no leader during the gaps in its log. */
+  readonly spansGaps?: boolean;
+  readonly shortestMs?: number;
 }
 
 /**
  * Returns the time for which a member kept logging that it had no leader, or null if that was brief.
  *
  * @param events the member's events since it last had a leader
- * @param end the event in which the member learned of the next leader
- * @param spansGaps whether the member is known to have had no leader during the gaps in its log
  */
 export function outageOf(
   system: LoggedSystem,
   events: readonly LogEvent[],
-  end?: LogEvent,
-  spansGaps = false,
+  { end, spansGaps = false, shortestMs = LASTING_MS }: OutageBounds = {},
 ): Outage | null {
   // The time in which the member was down is no time without a leader.
   const all = sinceLastStart(events).filter(
@@ -96,7 +112,7 @@ export function outageOf(
   const { member } = since;
   const votes = events.filter((event) => factIn(event, 'voteCounted'));
   const isUnanswered = end === undefined && votes.length > 0 && votes.every(({ peer }) => peer === member);
-  if (ms < LASTING_MS && !isUnanswered) return null;
+  if (ms < shortestMs && !isUnanswered) return null;
   const lack = system === 'nats' ? 'no metadata leader' : 'no leader and won no majority';
   const silence = isUnanswered ? ': no other member answered its vote requests' : '';
   const summary = `the member ${member.name} had ${lack} for at least ${duration(ms, 'rough')}${silence}`;

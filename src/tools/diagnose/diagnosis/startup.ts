@@ -26,9 +26,8 @@ export function startupVerdict(episode: Episode): Verdict | null {
     evidence: starts,
   });
   const isMajority = starts.length >= episode.majority;
-  const isNew = starts.some((start) => isFirstStart(episode, start));
+  const own = startOf(episode, won.leader);
   if (oldLeader !== null) {
-    const own = startOf(episode, won.leader);
     if (own !== undefined && isFirstStart(episode, own) && isMajority)
       return startup('The cluster was newly created and elected its first leader.');
     if (isInitializingVault(episode))
@@ -43,6 +42,8 @@ export function startupVerdict(episode: Episode): Verdict | null {
       ? startup('The cluster was stopped, and elected a leader when it started again.')
       : null;
   }
+  // A new member may join an old cluster, whose winner restarts with its data.
+  const isNew = (own === undefined ? starts : [own]).some((start) => isFirstStart(episode, start));
   if (isNew) return startup('The new cluster elected its first leader.');
   if (isMajority) return startup('A majority of the members had just started, and elected a leader.');
   if (starts.length < logged.length) return null;
@@ -52,6 +53,12 @@ export function startupVerdict(episode: Episode): Verdict | null {
     'The logs of the other members, and the log from before the restart, would settle this.',
     starts,
   );
+}
+
+/** Whether the member has known no leader since it started for the first time. */
+export function isNewMember(episode: Episode, member: Member): boolean {
+  const start = startOf(episode, member);
+  return start !== undefined && isFirstStart(episode, start);
 }
 
 function isFirstStart(episode: Episode, { member, atMs }: LogEvent): boolean {
