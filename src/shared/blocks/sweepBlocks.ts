@@ -10,6 +10,7 @@ import type { SettingId } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from '../sweep/axis';
 import { cellAt, cellInWords, experimentOfCell, gridSize, placesOf, valuesOf } from '../sweep/grid';
+import { cellLossesInWords } from '../sweep/fileLoss';
 import { FEW_CALCULATED_SPURIOUS, FEW_SPURIOUS_ELECTIONS, kneesOf, type KneeCriterion } from '../sweep/knee';
 import { caveatsOf, gapsInWords, preferredCells, rangeAxis, whyNonePreferred } from '../sweep/preferredCells';
 import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
@@ -48,6 +49,7 @@ export function electionCount(summary: RunSummary): string {
 /** Builds a table with one row per sweep cell, showing each value's 95% confidence interval where known. */
 export function cellsTable({ sweep, cells }: SweepData): Block {
   const axes = sweep.axes.map(axisLook);
+  const losses = cellLossesInWords(sweep);
   const metrics = headlinesOf(sweep);
   const counts: (readonly [string, (summary: RunSummary) => string])[] = [
     ['trials', ({ trials }) => count(trials)],
@@ -66,11 +68,13 @@ export function cellsTable({ sweep, cells }: SweepData): Block {
   return numbers(
     [
       ...axes.map(axisTitle),
+      ...(losses.length > 0 ? ['Loss'] : []),
       ...counts.map(([name]) => name),
       ...metrics.map((metric) => metricTitle(metric, metric.short)),
     ],
     cells.map(({ cell, summary }) => [
       ...valuesOf(axes, cell),
+      ...losses.slice(cell, cell + 1),
       ...counts.map(([, words]) => words(summary)),
       ...metrics.map((metric) => estimate(metric, summary)),
     ]),

@@ -3,6 +3,7 @@ import { clusterSettingsSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { distributionSchema } from '../delays/distribution';
 import { episodeSchema } from '../delays/pingEpisode';
+import { pingLossesSchema } from '../sweep/pingLosses';
 import { placesSchema } from '../delays/places';
 import { experimentSchema } from '../experiment/experiment';
 import { crashModeSchema, MAX_TRIALS, seedSchema } from '../experiment/fields';
@@ -46,6 +47,7 @@ const sweepFormSchema = z.object({
     maxTrials: trials,
   }),
   heartbeat: z.enum(['proportional', 'fixed']),
+  pingLosses: pingLossesSchema.optional(),
   hasOwnSeed: z.boolean().optional(),
   /** If true, the cluster on Live takes the place of the one in `base`. */
   followsLive: z.boolean().optional(),

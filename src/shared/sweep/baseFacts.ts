@@ -3,13 +3,17 @@ import { precisionInWords } from '../experiment/precision';
 import { anyLossInWords, assumptionsInWords } from '../settings/assumptions';
 import { describeSettings, inSentence } from '../settings/describe';
 import { SETTINGS } from '../settings/settings';
+import { cellLossesInWords } from './fileLoss';
 import type { Sweep } from './sweep';
 
 type Fact = readonly [name: string, value: string];
 
 /** Lists the settings that a sweep holds constant, as name-value pairs. Unremarkable defaults are omitted. */
-export function baseFacts({ base, axes, stop, heartbeat }: Sweep): readonly Fact[] {
+export function baseFacts(sweep: Sweep): readonly Fact[] {
+  const { base, axes, stop, heartbeat } = sweep;
+  const losses = pingLossFacts(sweep);
   const varied = new Set(axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
+  if (losses.length > 0) varied.add('loss');
   const keepsShare = varied.has('timeoutMin') && heartbeat === 'proportional';
   const shared = describeSettings(base, 'short').flatMap(({ label, value, decides }): Fact[] => {
     const left = decides.filter((what) => !varied.has(what));
@@ -23,13 +27,23 @@ export function baseFacts({ base, axes, stop, heartbeat }: Sweep): readonly Fact
     return [[inSentence(label), own ?? '']];
   });
   const end = 'trials' in stop ? `after ${count(stop.trials)} trials` : `at ${precisionInWords(stop)}`;
-  return [...shared, ['each cell stops', end]];
+  return [...shared, ...losses, ['each cell stops', end]];
 }
 
 /** Returns the loss and the phrases of `assumptionsInWords` that hold in every cell of a sweep. */
-export function sweepAssumptions({ base, axes }: Pick<Sweep, 'base' | 'axes'>): string[] {
+export function sweepAssumptions(sweep: Sweep): string[] {
+  const { base, axes } = sweep;
   const varied = axes.map(({ parameter }) => SETTINGS[parameter].path);
-  return [...anyLossInWords(base.cluster, varied), ...assumptionsInWords(base, varied)];
+  return [
+    ...pingLossFacts(sweep).map((fact) => fact.join(' ')),
+    ...anyLossInWords(base.cluster, varied),
+    ...assumptionsInWords(base, varied),
+  ];
+}
+
+function pingLossFacts(sweep: Sweep): Fact[] {
+  const losses = [...new Set(cellLossesInWords(sweep))];
+  return losses.length === 0 ? [] : [['loss', `${losses.join(' or ')}, from each cell’s ping files`]];
 }
 
 function shareInWords({ cluster: { heartbeatMs, electionTimeoutMinMs } }: Sweep['base']): string {

@@ -6,6 +6,7 @@ import { EXPERIMENT_KINDS, type ExperimentKind } from '../experiment/experimentK
 import type { StopRule } from '../experiment/precision';
 import { unrecordedStretch } from '../experiment/stretching';
 import type { SweepAxis } from './axis';
+import { withPingLoss, type PingLosses } from './pingLosses';
 import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import { mostPerSecond } from '../cluster/load';
@@ -18,6 +19,7 @@ interface Grid {
   readonly stop: StopRule;
   readonly heartbeat: 'proportional' | 'fixed';
   readonly cellStretches?: readonly number[] | undefined;
+  readonly pingLosses?: PingLosses | undefined;
 }
 
 type Axes = readonly { readonly values: readonly string[] }[];
@@ -96,6 +98,7 @@ export function cellOf(
       experiment = withProportionalHeartbeat(experiment, base);
     }
   }
+  if (takesPingLosses(sweep)) experiment = withPingLoss(experiment, sweep.pingLosses ?? []);
   const parsed = experimentSchema.safeParse(experiment);
   if (parsed.success) {
     const { data } = parsed;
@@ -104,6 +107,13 @@ export function cellOf(
   }
   const why = parsed.error.issues.map(whyNot).join('; ');
   return { illegal: `The cell with ${where} is invalid: ${why}` };
+}
+
+/** Whether each cell has the loss of its own ping files. A loss in the base or on an axis takes precedence. */
+export function takesPingLosses({ base, axes, pingLosses }: Grid): boolean {
+  return (
+    pingLosses !== undefined && base.cluster.loss === 0 && axes.every(({ parameter }) => parameter !== 'loss')
+  );
 }
 
 /** Formats a cell's validation issue with the setting's name and unit. Conflicts keep their own message. */

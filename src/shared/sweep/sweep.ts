@@ -13,6 +13,7 @@ import { defaultCapMs } from '../experiment/trialCap';
 import { sweepAxisSchema, type SweepAxis } from './axis';
 import { SETTINGS } from '../settings/settings';
 import { cellExperiments, cellOf, experimentOfCell, gridSize, kindsOf } from './grid';
+import { pingLossesSchema } from './pingLosses';
 import { MAX_CELLS } from './values';
 
 /** This file defines a sweep: a grid of experiments, with one cell for each combination of the axes' values. */
@@ -54,6 +55,8 @@ export const sweepSchema = z
     heartbeat: z.enum(['proportional', 'fixed']).default('proportional'),
     /** The factor that `stretch: auto` chose for each cell when the sweep was created. */
     cellStretches: z.array(z.int().min(1).max(MAX_STRETCH)).max(MAX_CELLS).optional(),
+    /** Present only if the cells' ping files differ in loss. */
+    pingLosses: pingLossesSchema.optional(),
   })
   .superRefine((sweep, context) => {
     const problem = conflictOf(sweep.axes) ?? tooManyCells(sweep.axes);
@@ -111,8 +114,8 @@ function tooManyCells(axes: readonly SweepAxis[]): string | null {
 }
 
 /** Returns a sweep as the user defines it, without the factors that were chosen for its cells. */
-export function definitionOf({ name, base, axes, stop, heartbeat }: Sweep): Sweep {
-  return { name, base, axes, stop, heartbeat };
+export function definitionOf({ name, base, axes, stop, heartbeat, pingLosses }: Sweep): Sweep {
+  return { name, base, axes, stop, heartbeat, ...(pingLosses && { pingLosses }) };
 }
 
 /** Gives each cell of a new fast sweep the factor that a run of its settings would get, unless the sweep states one. */

@@ -4,7 +4,7 @@ import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { usualHeartbeatMs } from '../../shared/cluster/settings';
 import { splitJitter, withJitter } from '../../shared/delays/jitter';
 import { settingsOf } from '../../shared/experiment/liveSettings';
-import { withProportionalHeartbeat, cellExperiments } from '../../shared/sweep/grid';
+import { withProportionalHeartbeat, cellExperiments, takesPingLosses } from '../../shared/sweep/grid';
 import { typedName } from '../commandLine/words';
 import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -124,7 +124,15 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
         : { ...sweep.stop, minTrials: Math.min(sweep.stop.minTrials, trials), maxTrials: trials };
   const axes = [...sweep.axes, ...downPerLeader(flags, base, sweep.axes)];
   return withJitterInCells(
-    checked({ ...sweep, name, base, axes, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' }),
+    checked({
+      ...sweep,
+      ...(sweep.pingLosses && flags.loss !== undefined && { pingLosses: undefined }),
+      name,
+      base,
+      axes,
+      stop,
+      heartbeat: keepsShare ? 'proportional' : 'fixed',
+    }),
     flags,
   );
 }
@@ -133,7 +141,7 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
 export function withPingFiles(given: Sweep, files: readonly NamedFile[], isLossStated: boolean): Sweep {
   const hasLoss = isLossStated || given.axes.some(({ parameter }) => parameter === 'loss');
   const sweep = hasLoss ? given : sweepWithFileLoss(given, files);
-  notePingFiles(files, experimentsOf(sweep));
+  notePingFiles(files, experimentsOf(sweep), takesPingLosses(sweep));
   return sweep;
 }
 

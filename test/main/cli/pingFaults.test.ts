@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { experimentsOf } from '../../../src/terminal/flags/sweep';
 import { lossy, ONE_WAY_LOSS, pings, steady, withEpisode } from '../../shared/delays/pings';
 import { clusterIn, experimentIn, raftLab, sweepIn } from './raftLab';
 
@@ -81,10 +82,19 @@ it.each([
   expect(sweepIn(`${stated} --vary`, `latency=${file('lossy')},${file('far')}`).base.cluster.loss).toBe(loss);
 });
 
-it('a sweep over files of unequal loss needs a stated or varied loss', () => {
-  const axis = `latency=${file('lossy')},${file('clean')}`;
-  expect(() => sweepIn('--vary', axis)).toThrow(/lossy: 5.1%.*clean: 0%.*--loss/);
-  expect(sweepIn('--vary loss=0,5% --vary', axis).axes[0]?.values).toEqual(['0', '0.05']);
+it.each([
+  ['', [ONE_WAY_LOSS, 0]],
+  ['--vary nodes=3,5', [ONE_WAY_LOSS, 0, ONE_WAY_LOSS, 0]],
+  ['--loss 0', [0, 0]],
+  ['--vary loss=0,5%', [0, 0, 0.05, 0.05]],
+])('a sweep over files of unequal loss with "%s" gives its cells %j', (stated, losses) => {
+  for (const axis of [
+    `latency=${file('lossy')},${file('clean')}`,
+    `places=${pairs('clean', 'lossy')},${pairs('clean')}`,
+  ])
+    expect(experimentsOf(sweepIn(`${stated} --vary`, axis)).map(({ cluster }) => cluster.loss)).toEqual(
+      losses,
+    );
 });
 
 it.each([

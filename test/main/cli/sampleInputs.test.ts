@@ -31,6 +31,7 @@ const SETS = [
   'first-steps',
   'evidence',
   'hosts',
+  'deployments',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));

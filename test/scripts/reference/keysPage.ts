@@ -48,6 +48,8 @@ const MEANINGS = {
     'Trials per cell. The other keys of `stop` [stop at a precision](measuring.md#stopping-at-a-precision) instead.',
   heartbeat:
     'Whether the heartbeat keeps its share of the minimum timeout in each cell, or its milliseconds.',
+  pingLosses:
+    'A record of each ping file’s samples and [loss](inputs.md#lost-pings), if the cells differ in loss. A loss above 0 in `base`, a `loss` axis or `--loss` takes precedence.',
   cellStretches:
     'A record of each cell’s [slowing factor](measuring.md#slowed-clocks) in a stored sweep. A new sweep chooses its own factors.',
 };

@@ -19,6 +19,7 @@ import { sharesInWords } from '../../../shared/results/whoWins';
 import { flagOf } from '../../../shared/settings/settings';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { cappedInCell, cappedInSweep } from '../../../shared/sweep/cappedCells';
+import { cellLossesInWords } from '../../../shared/sweep/fileLoss';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
 import {
@@ -102,10 +103,11 @@ export function sweepAsLines(data: SweepData, onWrites: string | null = null): s
       return [preferred.cell, `  ${mark}${badDay ? `. ${badDayInWords(preferred, badDay)}` : ''}`];
     }),
   );
+  const losses = cellLossesInWords(sweep);
   const hasNone = marks.size === 0 && rangeAxis(sweep) !== null;
   return [
     `# ${baseLine(sweep)}`,
-    ...cells.map((cell) => lineOf(sweep, cell) + (marks.get(cell.cell) ?? '')),
+    ...cells.map((cell) => lineOf(sweep, cell, losses[cell.cell]) + (marks.get(cell.cell) ?? '')),
     ...(hasNone
       ? [`# No range is recommended: ${whyNonePreferred(sweep, cells)}`]
       : gapsInWords(sweep, cells).map((gap) => `# ${gap}`)),
@@ -118,7 +120,7 @@ function baseLine(sweep: Sweep): string {
   return [sweep.base.engine, ...sweepAssumptions(sweep), `seed ${sweep.base.seed}`].join(' · ');
 }
 
-function lineOf(sweep: Sweep, cell: SweepCell): string {
+function lineOf(sweep: Sweep, cell: SweepCell, loss?: string): string {
   const { values, summary, problem } = cell;
   const where = sweep.axes
     .map(({ parameter }, axis) => `${flagOf(parameter)}=${withDelayLabels(values[axis] ?? '')}`)
@@ -134,6 +136,7 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
     `${where}  trials ${summary.trials}`,
     ...counted,
     ...readings,
+    ...(loss === undefined ? [] : [`Loss ${loss}`]),
     ...(capped === null ? [] : [capped]),
     ...(wins ? [`Wins ${sharesInWords(wins)}`] : []),
     ...(wins?.preference ? [wins.preference] : []),

@@ -5,7 +5,7 @@ import { mostPerSecond } from '../../../shared/cluster/load';
 import { whyNotFast } from '../../../shared/experiment/contradictions';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
-import { mostClientLoad } from '../../../shared/sweep/grid';
+import { mostClientLoad, takesPingLosses } from '../../../shared/sweep/grid';
 import { MAX_AXES } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../../state/cluster/labStore';
 import FollowLive from '../../widgets/ui/FollowLive.vue';
@@ -65,7 +65,11 @@ const crowded = computed(() => {
   const load = form.reading.sweep === null ? mostPerSecond(base.cluster) : mostClientLoad(form.reading.sweep);
   return crowdedRemark(base, load);
 });
-const remarks = computed(() => (form.reading.sweep === null ? [] : remarksOnSettings(form.reading.sweep)));
+const OWN_LOSSES = 'Each cell keeps the loss of its ping files, unless you vary the loss or set one above 0.';
+const remarks = computed(() => {
+  const { sweep } = form.reading;
+  return sweep === null ? [] : [...remarksOnSettings(sweep), ...(takesPingLosses(sweep) ? [OWN_LOSSES] : [])];
+});
 const blocked = computed(() => sweeps.blocked ?? form.unready);
 
 function start(): void {

@@ -48,6 +48,7 @@ export interface SweepDraft {
   readonly axes: readonly AxisDraft[];
   readonly stop: StopDraft;
   readonly heartbeat: Sweep['heartbeat'];
+  readonly pingLosses?: Sweep['pingLosses'];
   /** Whether the user or a file chose the base seed. If undefined, any seed but the default counts as chosen. */
   readonly hasOwnSeed?: boolean | undefined;
   /** Whether the cluster on Live takes the place of the base's; see `withLive`. */
@@ -86,6 +87,7 @@ export function draftOf(input: SweepInput): SweepDraft {
     })),
     stop: stopDraftOf(stop),
     heartbeat: input.heartbeat ?? 'proportional',
+    ...(input.pingLosses && { pingLosses: input.pingLosses }),
     ...(base.engine === 'processes' && { hasOwnSeed: true }),
   };
 }
@@ -159,13 +161,14 @@ export function readDraft(draft: SweepDraft): DraftReading {
 
 /** Converts the form to an unvalidated sweep definition, in the format of a sweep file. */
 export function inputOf(draft: SweepDraft): SweepInput {
-  const { name, base, axes, stop, heartbeat } = draft;
+  const { name, base, axes, stop, heartbeat, pingLosses } = draft;
   return {
     name,
     base: drawsSeed(draft) ? { ...base, seed: undefined } : base,
     axes: axes.map(({ parameter, text }) => ({ parameter, values: text })),
     stop: stopOf(stop),
     heartbeat,
+    ...(pingLosses && { pingLosses }),
   };
 }
 
