@@ -21,6 +21,8 @@ export function isMisspelling(name: string, key: string): boolean {
   return words.toReversed().some((word) => {
     typed = word.toLowerCase() + typed;
     if (Math.abs(typed.length - wanted.length) > 2) return false;
+    // Without its unit, Redpanda's key has the letters of etcd's, so only the key's own spelling counts.
+    if (`${typed}ms` === wanted) return `.${name}`.endsWith(`.${key.slice(0, -3)}`);
     const edits = distance(typed, wanted);
     return edits === 1 || (edits === 2 && (typed.length < wanted.length || sorted(typed) === sorted(wanted)));
   });

@@ -22,6 +22,7 @@ it.each<[SystemId, string, string]>([
   ['kafka', 'controller.qourum.fetch.timeout.ms', 'node.id=1\n@=4000'],
   ['kafka', 'KAFKA_CFG_CONTROLER_QUORUM_FETCH_TIMEOUT_MS', '@=4000'],
   ['redpanda', 'election_timout_ms', 'redpanda:\n  @: 4000'],
+  ['redpanda', 'election_timeout', 'redpanda:\n  @: 4000'],
   ['ovsdb', 'db-nb-electon-timer', 'ovn-ctl --@=4000'],
   ['rabbitmq', 'raft.adaptive_failure_detector.pol_interval', '@ = 4000'],
 ])('a misspelt key of %s is named: %s', (id, key, text) => {
@@ -34,6 +35,7 @@ it.each<[SystemId, string]>([
   ['tikv', '[raftstore]\nraft-max-election-timeout-ticks = 30\npd-heartbeat-tick-interval = "1m"'],
   ['ovsdb', 'ovn-ctl --db-sb-election-timer=4000'],
   ['kafka', 'node.id=1\ncontroller.quorum.request.timeout.ms=4000'],
+  ['redpanda', 'rpk redpanda start\nETCD_ELECTION_TIMEOUT=5000'],
 ])('another key of %s is no misspelling: %j', (id, text) => {
   expect(complaintAbout(id, text)).toBeUndefined();
 });
