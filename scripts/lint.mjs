@@ -10,6 +10,9 @@ import { run } from './lib/run.mjs';
 await writeFile(join(ROOT, '.oxlintrc.json'), JSON.stringify(oxlintConfig(rules)));
 const oxlintCode = await run(process.execPath, ['node_modules/oxlint/bin/oxlint']);
 
+// The first parse of a component changes TypeScript's program, which discards all inferred types. After a pass without
+// rules, the program no longer changes.
+await new ESLint({ cwd: ROOT, ruleFilter: () => false }).lintFiles('**/*.vue');
 const eslint = new ESLint({ cwd: ROOT });
 const results = await eslint.lintFiles('**/*.vue');
 process.stdout.write(await (await eslint.loadFormatter()).format(results));
