@@ -11,7 +11,7 @@ export const FAST_NODE_START = { NODE_EXTRA_CA_CERTS: '' };
 export const BUSY_MACHINE_FLAGS = ['--max-inlined-bytecode-size-cumulative=150', '--no-parallel-scavenge'];
 
 /** Node's flags for a program that allocates much: the default young generation of 16 MB is collected too often. */
-export const COMPUTING_FLAGS = [...BUSY_MACHINE_FLAGS, '--max-semi-space-size=64'];
+export const COMPUTING_FLAGS = ['--no-parallel-scavenge', '--max-semi-space-size=64'];
 
 /**
  * Runs a command that counts as one test, and shows its output only if it fails.
