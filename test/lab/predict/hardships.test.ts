@@ -6,6 +6,7 @@ import { stabilityIn, stabilityOf } from '../../../src/lab/predict/stability';
 import { settingsOf } from '../../../src/shared/experiment/liveSettings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 
 const GUARDED = '--pre-vote --check-quorum';
 const SITES = '--places us-east+london+singapore --nodes 5';
@@ -173,6 +174,7 @@ describe('another system', () => {
   });
 
   it('is not told to fix the network if a goal cannot be met', async () => {
+    useSmallSamples();
     expect(await advice('--goal-p99 700')).toMatch(
       /relax a goal, and raise the timeouts to keep a stable leader/,
     );

@@ -5,6 +5,7 @@ import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { asSystemHasThem, usualSettings } from '../../../src/shared/systems/measured';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 
 const fixed = (ms) => ({ latency: { kind: 'fixed', ms } as const });
 const curveOf = (settings, more = {}) => predictCurve({ settings, target: null, untilMs: 300, ...more });
@@ -31,12 +32,14 @@ it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
 );
 
 it('the curve reaches a long timeout with a bounded number of samples', async () => {
+  useSmallSamples();
   const line = await curveOf(FIRST_SETTINGS, { untilMs: 15_000 });
   expect(line.at(-1)!.maxMs).toBeGreaterThanOrEqual(15_000);
   expect(line.length).toBeLessThanOrEqual(24 + 2);
 });
 
 it.each([151, 333, 777])('the curve has a sample at the current range of 150–%i ms', async (maxMs) => {
+  useSmallSamples();
   const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs };
   const { current, recommended } = recommendRange(clusterQuestion(settings, null));
   const line = await curveOf(settings, { untilMs: maxMs });
@@ -55,17 +58,20 @@ it('the curve of 25 nodes simulates few crashes, and its split votes still fall'
 });
 
 it('etcd’s curve has a sample at a current timeout that is not round', async () => {
+  useSmallSamples();
   const settings = asSystemHasThem('etcd', { ...usualSettings('etcd'), electionTimeoutMinMs: 1300 });
   const line = await curveOf(settings, { system: 'etcd', untilMs: 1300 });
   expect(line.map(({ minMs }) => minMs)).toContain(1300);
 });
 
 it('etcd’s curve has only timeouts that etcd accepts', async () => {
+  useSmallSamples();
   const line = await curveOf(usualSettings('etcd'), { system: 'etcd', untilMs: 1000 });
   expect([line[0]!.minMs, line.at(-1)!.minMs]).toEqual([500, 2000]);
 });
 
 it('the curve has the recommended heartbeat where the current one exceeds the minimum timeout', async () => {
+  useSmallSamples();
   const line = await curveOf({ ...FIRST_SETTINGS, heartbeatMs: 200 });
   expect(line.length).toBeGreaterThan(5);
   expect(line.filter(({ minMs, heartbeatMs }) => heartbeatMs >= minMs)).toEqual([]);

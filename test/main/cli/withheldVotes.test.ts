@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { withheldVotes } from '../../../src/shared/cluster/withheldVotes';
 import { clusterIn, raftLab } from './raftLab';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 
 const DEFEATED = '--latency 5 --election-timeout 300-600 --node-timeout A=150-250 --pre-vote --check-quorum';
 const simulated = async (flags) => JSON.parse((await raftLab(`predict ${flags} --json`)).out).simulated;
@@ -45,6 +46,7 @@ it.each([
   `sweep --engine simulation --trials 20 ${DEFEATED} --vary loss=0,0.01`,
   `predict --json --trials 100 ${DEFEATED}`,
 ])('%s warns too', async (line) => {
+  useSmallSamples();
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-withheld-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const { out, err } = await raftLab(line, ...(line.startsWith('predict') ? [] : ['--out', folder]));

@@ -8,10 +8,12 @@ import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { eventually } from '../../eventually';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 
 const { start, lastCall } = oneWindow();
 let open: OpenWindow;
 beforeEach(async () => {
+  useSmallSamples();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   open = await start({ screen: 'advisor', settings: FIRST_SETTINGS });
   await open.pass(500);

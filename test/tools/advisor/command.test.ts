@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { raftLab } from '../../main/cli/raftLab';
+import { useSmallSamples } from './smallSamples';
 
 const CALM = 'advise --goal-p99 500 --round-trip 2 --stalls-per-day 24 --stall exponential:5 --persist 0';
 
@@ -25,6 +26,7 @@ describe('advise', () => {
     ['--election-timeout 1000-2000 --heartbeat 500', '500 ms', '1000–2000 ms (current)'],
     ['--heartbeat 50', '50 ms', '150–300 ms (default)'],
   ])('marks the timing that nobody entered: %s', async (flags, heartbeat, row) => {
+    useSmallSamples();
     const { out } = await raftLab(`advise --nodes 3 ${flags}`);
     expect(/Recommended .*, heartbeat (.*)/.exec(out)?.[1]).toBe(heartbeat);
     expect(out).toContain(row);
@@ -32,6 +34,7 @@ describe('advise', () => {
   });
 
   it('does not call a heartbeat assumed that the advice chose', async () => {
+    useSmallSamples();
     const { out } = await raftLab('advise --nodes 3 --loss 5%');
     expect(out).toMatch(/Recommended .*, heartbeat [1-6]\d ms\n/);
     expect(out).toContain('Current heartbeat interval: 75 ms (assumed)');
@@ -44,6 +47,7 @@ describe('advise', () => {
   });
 
   it('takes the write rate of an implementation whose replies wait for slow writes', async () => {
+    useSmallSamples();
     const slow = 'advise --nodes 3 --persist lognormal:12:0.8';
     expect((await raftLab(slow)).out).toMatch(/even with one node down[^]+10 syncs per second \(assumed\)/);
     expect((await raftLab(`${slow} --write-rate 0`)).out).toMatch(
@@ -54,6 +58,7 @@ describe('advise', () => {
   it.each(['--goal-p99 3000', '--stall 8000'])(
     'promises RabbitMQ no other downtime after a crash, which it notices at once: %s',
     async (flags) => {
+      useSmallSamples();
       const { out } = await raftLab(`advise --for rabbitmq --nodes 3 ${flags}`);
       expect(out).toMatch(/the p99 downtime after a hang or partition is .* instead of/);
       expect(out).toMatch(/Downtime p99 .* after a hang or partition/);
@@ -62,6 +67,7 @@ describe('advise', () => {
   );
 
   it('reports a slow disk even without a system', async () => {
+    useSmallSamples();
     expect((await raftLab('advise --nodes 3 --persist 200')).out).toMatch(
       /disk is slow: its syncs take 200 ms/,
     );
@@ -109,6 +115,7 @@ describe('advise', () => {
   });
 
   it('exits with 1 and gives no rollout where the system cannot meet the goals', async () => {
+    useSmallSamples();
     const { code, out } = await raftLab('advise --for consul --goal-p99 500');
     expect(code).toBe(1);
     expect(out).toMatch(/^\s*Consul: No setting meets the goals/);
@@ -116,6 +123,7 @@ describe('advise', () => {
   });
 
   it('has the system’s setting in every JSON key, with the source of each input', async () => {
+    useSmallSamples();
     const { out } = await raftLab(
       'advise --for etcd --elections-per-day 12 --observed-for 7d --write-rate 50 --persist empirical:1/2/3 --json',
     );
@@ -140,6 +148,7 @@ describe('advise', () => {
   });
 
   it('reads the current configuration from a named file', async () => {
+    useSmallSamples();
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-keys-'));
     const path = join(folder, 'etcd.conf');
     await writeFile(path, 'ETCD_ELECTION_TIMEOUT=2000\n');
@@ -149,6 +158,7 @@ describe('advise', () => {
   });
 
   it('lists its inputs and all systems with --json, and exits with 1 if no setting meets the goals', async () => {
+    useSmallSamples();
     const { code, out } = await raftLab(
       'advise --no-pre-vote --nodes 3 --goal-p99 50ms --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
     );

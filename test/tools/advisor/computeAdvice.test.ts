@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { meets, type AdviceEnvironment, type AdviceGoal } from '../../../src/shared/predict/advice';
+import { useSmallSamples } from './smallSamples';
 
 const ZONES: AdviceEnvironment = {
   nodes: 5,
@@ -74,6 +75,7 @@ describe('the advice', () => {
 
 describe('goals that no setting meets', () => {
   it('are answered with the nearest trade-off and the conflicting goals', () => {
+    useSmallSamples();
     const { recommended, warnings, why } = advice({ p99DowntimeMs: 40, splitVotes: 0.001 });
     expect(recommended.feasible).toBe(false);
     expect(warnings[0]).toMatch(

@@ -5,6 +5,7 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { p99Of } from '../../../src/shared/delays/delayTail';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { raftLab } from '../../main/cli/raftLab';
+import { useSmallSamples } from './smallSamples';
 
 const PACIFIC = 'advise --places tokyo+us-west+sydney';
 const json = async (line: string) => JSON.parse((await raftLab(`${line} --json`)).out);
@@ -27,6 +28,7 @@ describe('the spread between sites', () => {
   });
 
   it('is named in the assumptions, with the median that applies to no link', async () => {
+    useSmallSamples();
     const { out } = await raftLab(`${PACIFIC} --for etcd --round-trip 140 --round-trip-p99 400`);
     expect(out).toMatch(/its p99 is 260 ms longer \(entered\)\. The median .* 140 ms applies to no link/);
     expect(out).toContain('tokyo–us-west 109 ms with p99 369 ms');
@@ -34,6 +36,7 @@ describe('the spread between sites', () => {
   });
 
   it.each(['', '--for etcd'])('is not taken from an assumed tail: advise %s', async (system) => {
+    useSmallSamples();
     const { out } = await raftLab(`${PACIFIC} --round-trip 140 ${system}`);
     expect(out).toContain('The latency that you gave has no effect');
     expect(out).toMatch(/round trips between sites are assumed constant[^]*--round-trip-p99/);
@@ -41,6 +44,7 @@ describe('the spread between sites', () => {
   });
 
   it('is said to be missing for just the pairs that are constant', async () => {
+    useSmallSamples();
     const { out } = await raftLab('advise --for etcd --places a+b+c@a:b=uniform:5:9@a:c=7@b:c=8');
     expect(out).toContain('The round trips a–c and b–c are assumed constant');
   });
@@ -48,11 +52,13 @@ describe('the spread between sites', () => {
 
 describe('advise --jitter', () => {
   it.each(['--latency 15', '--round-trip 30'])('varies the constant link of %s', async (flag) => {
+    useSmallSamples();
     const { environment } = await json(`advise --for etcd ${flag} --jitter 5`);
     expect(environment.latency).toEqual({ kind: 'uniform', minMs: 10, maxMs: 20 });
   });
 
   it('varies each direction between sites by that much', async () => {
+    useSmallSamples();
     const { environment } = await json('advise --for etcd --places a+a+b+c@30 --latency 1 --jitter 5');
     expect(environment.places.roundTrips.a.b).toEqual({ kind: 'uniform', minMs: 20, maxMs: 40 });
     expect(environment.latency).toEqual({ kind: 'uniform', minMs: 0, maxMs: 2 });
@@ -73,6 +79,7 @@ describe('advise --jitter', () => {
 
 describe('the loss of a site', () => {
   it.each(['', '--for etcd'])('is the first warning if it takes the majority: advise %s', async (system) => {
+    useSmallSamples();
     const { out } = await raftLab(`advise --places north+north+south@north:south=12 ${system}`);
     expect(out.trim()).toMatch(/^Losing the site north loses the majority/);
     expect(out.match(/Losing the site/g)).toHaveLength(1);
@@ -94,6 +101,7 @@ describe('the loss of a site', () => {
   });
 
   it('leaves the commits to the remaining site that is closest to a majority', async () => {
+    useSmallSamples();
     const { leaders } = await json('advise --for etcd --places sydney+tokyo+london+paris+ireland');
     const { ifLost } = leaders.find(({ site }) => site === 'tokyo');
     expect(ifLost.bestSite).toBe('london');

@@ -2,13 +2,16 @@ import { onTestFinished } from 'vitest';
 import { Failovers, type Failover } from '../../../src/lab/simulation/failover';
 import { cached, LruCache } from '../../../src/shared/basics/cache';
 
+/** The stand-ins for the product's caches, by sample size. */
+const smallCaches = new Map<number, WeakMap<object, Map<string, unknown>>>();
+
 /**
  * For the rest of the test, every simulation repeats its first crashes instead of simulating more. Use this only for
- * statements that hold for any sample. The test gets caches of its own, so that no other test sees its figures.
+ * wording, and for properties of any sample. Tests with one sample size share their answers, which no other test sees.
  *
  * @param crashes the number of different crashes per simulation
  */
-export function useSmallSamples(crashes: number): void {
+export function useSmallSamples(crashes = 300): void {
   const original = Object.getOwnPropertyDescriptor(Failovers.prototype, 'next')!;
   const samples = new WeakMap<Failovers, Failover[]>();
   // `vi.spyOn` would keep the arguments of millions of calls.
@@ -19,7 +22,7 @@ export function useSmallSamples(crashes: number): void {
     return (sample[stream % crashes] ??= original.value.call(this, stream));
   };
   const sharedCaches = Object.getOwnPropertyDescriptors(LruCache.prototype);
-  const ownCaches = new WeakMap<object, Map<string, unknown>>();
+  const ownCaches = cached(smallCaches, crashes, () => new WeakMap());
   LruCache.prototype.get = function (key) {
     return ownCaches.get(this)?.get(key);
   };

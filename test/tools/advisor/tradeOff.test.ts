@@ -8,6 +8,7 @@ import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { advise, adviseTradeOff } from '../../../src/tools/advisor/advise';
 import { requireWellFormed } from '../../markup';
+import { useSmallSamples } from './smallSamples';
 
 function asked({ perDay, form = {}, goal = {}, ...more }) {
   const request = {
@@ -65,6 +66,7 @@ describe('the trade-off of a system', () => {
   });
 
   it('draws the limit on spurious elections, and one on downtime only if it is stated', () => {
+    useSmallSamples();
     expect(layer(chart, 'goal').points.map(({ y }) => y)).toEqual([1, 1]);
     expect(layer(chart.beneath, 'goal').points).toEqual([]);
     const limited = asked({ system: 'etcd', goal: { p99DowntimeMs: 9000 } }).chart.beneath;
@@ -73,12 +75,14 @@ describe('the trade-off of a system', () => {
   });
 
   it('continues to the first stable timeout if the goals conflict, and marks no recommendation', () => {
+    useSmallSamples();
     const conflict = asked({ system: 'etcd', perDay: 120, goal: { p99DowntimeMs: 3000 } });
     expect(conflict.tradeOff.advised).toBeNull();
     expect(conflict.tradeOff.line.at(-1).outlook.spurious.perDay).toBeLessThan(1);
   });
 
   it('shades timeouts under a second, except those that an observation proves', () => {
+    useSmallSamples();
     const present = 'election-timeout=500 heartbeat-interval=50';
     const endOf = (perDay) =>
       layer(asked({ system: 'etcd', present, perDay }).chart, 'short').points.at(-1).x;
@@ -150,6 +154,7 @@ describe('the trade-off of a generic range', () => {
 });
 
 it('the trade-off shades the minimums that suit a usual day, but fail without a site', () => {
+  useSmallSamples();
   const { advice, tradeOff, chart } = asked({
     form: { nodes: 5, places: parsePlaces('us-east+london+singapore') },
   });
