@@ -40,3 +40,10 @@ it.each([
     expect(counts[set], Object.keys(chosen).join()).toBeGreaterThanOrEqual(proven);
   }
 });
+
+it('the log of a late new member alone does not make the cluster new', async () => {
+  const { elections } = await findingsOf(asFiles({ m2: logsIn('deployments')['m2'] }));
+  expect(elections).toMatchObject([
+    { term: 29, explanation: expect.stringMatching(/^A new member started/) },
+  ]);
+});

@@ -8,6 +8,8 @@ import { unknown, type Verdict } from './verdict';
  * start shows that they have none.
  */
 const RECENT_MS = 60_000;
+/** New members that start together elect their first leader in term 2, or in term 3 after a split vote. */
+const LATEST_FIRST_TERM = 3;
 
 export function startupVerdict(episode: Episode): Verdict | null {
   const { cluster, won, oldLeader } = episode;
@@ -44,6 +46,11 @@ export function startupVerdict(episode: Episode): Verdict | null {
   }
   // A new member may join an old cluster, whose winner restarts with its data.
   const isNew = (own === undefined ? starts : [own]).some((start) => isFirstStart(episode, start));
+  if (isNew && own === undefined && (won.term ?? 0) > LATEST_FIRST_TERM) {
+    return startup(
+      `A new member started, and ${won.leader.name} was elected after earlier terms. Only the log of ${won.leader.name} shows whether the cluster was new or had been waiting for a quorum.`,
+    );
+  }
   if (isNew) return startup('The new cluster elected its first leader.');
   if (isMajority) return startup('A majority of the members had just started, and elected a leader.');
   if (starts.length < logged.length) return null;
