@@ -53,6 +53,10 @@ const STORED = {
     ...words('measure --engine simulation --concurrency 1 --seed 1 --trials 20 --latency'),
     `empirical:${join(ROOT, 'test/fixtures/hosts/ping.txt')}`,
   ],
+  'lossy-sweep': [
+    ...words('sweep --engine simulation --concurrency 1 --seed 1 --trials 20 --vary'),
+    `latency=${['lossy', 'clean'].map((name) => `empirical:${join(ROOT, `test/fixtures/deployments/${name}.txt`)}`).join()}`,
+  ],
   crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
   pause: words(`measure ${SIMULATED} --kind leader-pause --trials 20`),
   steady: words(`measure ${SIMULATED} --kind steady --observe 1000 --load 50 --trials 3`),
@@ -125,6 +129,7 @@ export const NEW_SETTINGS = {
       stallMs: 20,
       preVote: true,
       checkQuorum: true,
+      leasesOnly: true,
       copiedLatency: { kind: 'uniform', minMs: 0.2, maxMs: 0.8 },
       clientLoadPerSecond: 2,
       entered: ['nodes'],
@@ -232,6 +237,11 @@ function callsOn(folder) {
       args: words(`report ${folder('preferred-sweep')} --csv ranges --out new/preferred.csv`),
       table: 'new/preferred.csv',
       values: String.raw`\.(trials|node_timeouts|wins)$`,
+    },
+    lossyCsv: {
+      args: words(`report ${folder('lossy-sweep')} --csv ranges --out new/lossy.csv`),
+      table: 'new/lossy.csv',
+      values: String.raw`\.(trials|loss)$`,
     },
     reportStopped: { args: ['report', folder('stopped')] },
     compare: {
