@@ -51,3 +51,8 @@ it('a diagnosis passes its measured stalls to the Advisor in a storable form', (
   expect(environment.stalls).toEqual(diagnosis.remedy.advice!.request.environment.stalls);
   expect(windowPreferencesSchema.parse({ advisor: inputs }).advisor?.presentKeys.consul).toBe('kept');
 });
+
+it('an outage that ends at a startup is a time without a leader', () => {
+  const elections = [election('startup', { leaderless: { ms: 24_900, isLowerBound: true } })];
+  expect(historyOfLogs(findingsOf([], { elections }))).toMatchObject({ gapsMs: [24_900], unknownGaps: 0 });
+});

@@ -24,7 +24,8 @@ export interface ElectionHistory {
 
 export function historyOfLogs({ span, members, elections }: Findings): ElectionHistory {
   const incidents = incidentsOf({ elections });
-  const gaps = incidents.flatMap(({ leaderless }) => leaderless ?? []);
+  // An election at startup has a duration only if it ended an outage.
+  const gaps = elections.flatMap(({ leaderless }) => leaderless ?? []);
   const names = [...members.map(({ name }) => name), ...elections.map(({ leader }) => leader)];
   const lacks = elections.some(({ term }) => term !== null) ? 'timestamps' : 'terms';
   return {
@@ -41,7 +42,7 @@ export function historyOfLogs({ span, members, elections }: Findings): ElectionH
       .sort((a, b) => a.atMs - b.atMs),
     gapsMs: gaps.map(({ ms }) => ms).sort((a, b) => a - b),
     lowerBounds: gaps.filter(({ isLowerBound }) => isLowerBound).length,
-    unknownGaps: incidents.length - gaps.length,
+    unknownGaps: incidents.filter(({ leaderless }) => leaderless === null).length,
   };
 }
 
