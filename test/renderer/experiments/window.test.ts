@@ -14,6 +14,12 @@ const cells = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('[
 const labelled = (pattern: RegExp): HTMLElement =>
   cells().find((cell) => pattern.test(cell.getAttribute('aria-label') ?? ''))!;
 
+function load(file: File): void {
+  const input = document.querySelector('input[type="file"][aria-label="Sweep or experiment file"]')!;
+  Object.defineProperty(input, 'files', { value: [file], configurable: true });
+  input.dispatchEvent(new Event('change'));
+}
+
 describe('the Experiments screen', () => {
   it('offers preset questions, a custom form and an empty list of sweeps', async () => {
     const { text } = await experiments();
@@ -28,11 +34,7 @@ describe('the Experiments screen', () => {
       ['{ engine: processes, concurrency: 2, cluster: { clientLoadPerSecond: 200 } }'],
       'busy.yaml',
     );
-    const input = document.querySelector<HTMLInputElement>(
-      'input[type="file"][aria-label="Sweep or experiment file"]',
-    )!;
-    Object.defineProperty(input, 'files', { value: [file], configurable: true });
-    input.dispatchEvent(new Event('change'));
+    load(file);
     await eventually(() => {
       expect(text()).toContain('2 parallel clusters, each with 200 commands per second');
     });
@@ -46,11 +48,7 @@ describe('the Experiments screen', () => {
     const sweep = `
       base: { engine: simulation, cluster: { places: { sites: [us-east, london, india] } } }
       axes: [{ parameter: latency, values: [1, 50] }]`;
-    const input = document.querySelector<HTMLInputElement>(
-      'input[type="file"][aria-label="Sweep or experiment file"]',
-    )!;
-    Object.defineProperty(input, 'files', { value: [new File([sweep], 'sites.yaml')], configurable: true });
-    input.dispatchEvent(new Event('change'));
+    load(new File([sweep], 'sites.yaml'));
     await eventually(() => {
       expect(text()).toContain('Varying latency has no effect');
     });
@@ -76,6 +74,21 @@ describe('the Experiments screen', () => {
     expect(
       labelled(/^Timeout range width 20 ms, Latency 2 ms: split-vote rate .+ 5000 trials$/),
     ).toBeDefined();
+  });
+
+  it('names the loss that a cell has from its ping file', async () => {
+    const { button, pass, text } = await experiments();
+    const sweep = `
+      base: { engine: simulation }
+      axes: [{ parameter: latency, values: ['empirical:1/2', 5] }, { parameter: nodes, values: [3, 5] }]
+      pingLosses: [{ samples: 'empirical:1/2', loss: 0.05 }]`;
+    load(new File([sweep], 'pings.yaml'));
+    await expect.poll(text).toContain('Each cell keeps the loss');
+    await click(button('Start sweep'));
+    await pass(1000);
+    labelled(/empirical/).focus();
+    await settle();
+    expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(/Loss\s*5\.0%/);
   });
 
   it('describes the focused cell, and opens its trials on Enter', async () => {

@@ -6,6 +6,7 @@ import { winnersOfCell } from '../../../shared/blocks/sweepBlocks';
 import { caveatBlocks } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { baseFacts } from '../../../shared/sweep/baseFacts';
+import { cellLossesInWords } from '../../../shared/sweep/fileLoss';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { count, plural, rangeInWords } from '../../basics/format';
 import ApplyCell from './ApplyCell.vue';
@@ -35,7 +36,7 @@ const blocks = computed(() => {
   if (cell === null) return text(HINT, 'soft');
   const { summary, problem = null } = result.value ?? {};
   const where = facts(
-    [...cellSettings(axes, cell), ...rangeOf(cell)].map(([name, value]) => [
+    [...cellSettings(axes, cell), ...rangeOf(cell), ...lossOf(cell)].map(([name, value]) => [
       name,
       { text: value, tone: 'strong' },
     ]),
@@ -69,6 +70,11 @@ function rangeOf(cell: number): readonly (readonly [string, string])[] {
   const experiment = experimentOfCell(sweep, cell);
   if (experiment === null) return [];
   return [['Election timeout', rangeInWords(experiment.cluster)]];
+}
+
+function lossOf(cell: number): readonly (readonly [string, string])[] {
+  const loss = cellLossesInWords(props.view.sweep)[cell];
+  return loss === undefined ? [] : [['Loss', loss]];
 }
 </script>
 
