@@ -1,25 +1,17 @@
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { it } from 'vitest';
 import { expectAccessible, loadAxe } from './axe';
-import { launchChromium, newPage, serveLab, type ServedLab } from './support';
+import { setUpLab } from './setUp';
+import { newPage } from './support';
 
 /** What axe-core finds on each screen and panel, in both themes: nothing that keeps somebody from using it. */
-let lab: ServedLab;
-let browser: Browser;
 let page: Page;
 
-beforeAll(async () => {
-  lab = await serveLab();
-  browser = await launchChromium();
+setUpLab({}, async ({ lab, browser }) => {
   page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
   await page.goto(lab.url);
   await page.getByText(/leads term \d+/).waitFor();
   await loadAxe(page);
-});
-
-afterAll(async () => {
-  await browser.close();
-  await lab.end();
 });
 
 /** What opens over a screen or in the place of a part of it: how one comes there, and away again. */

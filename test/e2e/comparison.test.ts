@@ -1,31 +1,23 @@
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
 import { COMPARE_PATIENCE_MS, EARLIER_TRIALS, storeEarlierTrials } from './earlierTrials';
 import { expectEvent, LabWindow } from './labWindow';
-import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
+import { setUpLab } from './setUp';
+import { ARTIFACTS } from './support';
 
 /** A comparison on real nodes in the smallest common window. Each test continues from the one before. */
-let lab: ServedLab;
-let browser: Browser;
 let window: LabWindow;
 let firstPlaces: Awaited<ReturnType<typeof places>>;
 
-beforeAll(async () => {
-  lab = await serveLab({ cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 190 } });
+setUpLab({ cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 190 } }, async ({ lab, browser }) => {
   await storeEarlierTrials(lab.runsFolder);
-  browser = await launchChromium();
   window = await LabWindow.open(browser, lab.url);
   await window.page.setViewportSize({ width: 1280, height: 640 });
   firstPlaces = await places();
 });
 afterEach(() => {
   expect(window.errors).toEqual([]);
-});
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 /** The boxes of the settings, the toolbar's buttons, the main action and the table's head. */

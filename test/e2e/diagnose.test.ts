@@ -3,38 +3,29 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, expect, it } from 'vitest';
 import { CHUNK_BYTES } from '../../src/shared/contract/diagnosing';
 import { fakeEtcd, metricsPage, STATUS, status } from '../tools/watch/fakeEtcd';
 import { expectAccessible, loadAxe } from './axe';
-import { LabWindow } from './labWindow';
-import { ARTIFACTS, ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
+import type { LabWindow } from './labWindow';
+import { setUpWindow } from './setUp';
+import { ARTIFACTS, QUIET } from './support';
 
 /** The Diagnose screen on the built lab, whose thread reads the logs. The tests follow each other. */
 const SLOW_DISK = fileURLToPath(new URL('../fixtures/incidents/etcd-17', import.meta.url));
 
-let lab: ServedLab;
-let browser: Browser;
 let window: LabWindow;
 let page: Page;
 let scratch: string;
 
-beforeAll(async () => {
+setUpWindow({ cluster: QUIET }, async (started) => {
+  ({ window, page } = started);
   scratch = await mkdtemp(join(tmpdir(), 'raft-lab-diagnose-'));
-  lab = await serveLab({ cluster: QUIET });
-  browser = await launchChromium();
-  window = await LabWindow.open(browser, lab.url);
-  page = window.page;
   await loadAxe(page);
 });
 
-afterAll(async () => {
-  await browser.close();
-  await rm(scratch, { recursive: true });
-  expect(await lab.end()).toBe(ENDED_WELL);
-  expect(window.errors).toEqual([]);
-});
+afterAll(() => rm(scratch, { recursive: true }));
 
 const region = (name: string): Locator => page.getByRole('region', { name, exact: true });
 const hasFocus = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);

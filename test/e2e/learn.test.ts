@@ -1,8 +1,9 @@
 import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { expectAccessible, loadAxe } from './axe';
 import { expectEvent, LabWindow } from './labWindow';
-import { ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
+import { setUpWindow } from './setUp';
+import { QUIET, type ServedLab } from './support';
 
 /** The course on real nodes, and the manual, in a real browser. */
 let lab: ServedLab;
@@ -10,11 +11,8 @@ let browser: Browser;
 let window: LabWindow;
 let page: Page;
 
-beforeAll(async () => {
-  lab = await serveLab({ cluster: QUIET });
-  browser = await launchChromium();
-  window = await LabWindow.open(browser, lab.url);
-  ({ page } = window);
+setUpWindow({ cluster: QUIET }, async (started) => {
+  ({ lab, browser, window, page } = started);
   await loadAxe(page);
   await page.keyboard.press('o');
 });
@@ -23,12 +21,6 @@ afterEach(async () => {
   const leave = window.button('Leave');
   if (await leave.isVisible()) await leave.click();
   await page.getByRole('heading', { name: 'Learn Raft' }).waitFor();
-  expect(window.errors).toEqual([]);
-});
-
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 const node = (letter: string): Locator => page.getByRole('button', { name: new RegExp(`^Node ${letter},`) });

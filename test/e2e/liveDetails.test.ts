@@ -1,27 +1,19 @@
 import { join } from 'node:path';
-import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, QUIET, serveLab, type ServedLab } from './support';
+import type { Locator, Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { setUpLab } from './setUp';
+import { ARTIFACTS, newPage, QUIET } from './support';
 
 /** Focus and layout of the window, which only a real browser can show. */
-let lab: ServedLab;
-let browser: Browser;
 let page: Page;
 
-beforeAll(async () => {
-  lab = await serveLab({ cluster: QUIET });
-  browser = await launchChromium();
+setUpLab({ cluster: QUIET }, async ({ lab, browser }) => {
   page = await newPage(browser, { viewport: { width: 1024, height: 800 } });
   await page.goto(lab.url);
   await page
     .getByText(/leads term/)
     .first()
     .waitFor();
-});
-
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 const field = (label: string): Locator => page.getByLabel(label, { exact: true });

@@ -1,31 +1,20 @@
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { LabWindow } from './labWindow';
-import { ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
+import { expect, it } from 'vitest';
+import type { LabWindow } from './labWindow';
+import { setUpWindow } from './setUp';
+import { QUIET } from './support';
 
 /** The pages of the smallest desktop window and of one that fills a screen of 1440 × 900. */
 const SMALLEST = { width: 1008, height: 540 };
 const LAPTOP = { width: 1438, height: 848 };
 const FAR = { kind: 'fixed', ms: 80 } as const;
+const PLACES = {
+  sites: ['east', 'west', 'north'],
+  roundTrips: { east: { west: FAR, north: FAR }, west: { north: FAR } },
+};
 
-let lab: ServedLab;
-let browser: Browser;
 let window: LabWindow;
 
-beforeAll(async () => {
-  const places = {
-    sites: ['east', 'west', 'north'],
-    roundTrips: { east: { west: FAR, north: FAR }, west: { north: FAR } },
-  };
-  lab = await serveLab({ cluster: { ...QUIET, places } });
-  browser = await launchChromium();
-  window = await LabWindow.open(browser, lab.url);
-});
-
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
-});
+setUpWindow({ cluster: { ...QUIET, places: PLACES } }, (started) => ({ window } = started));
 
 const hiddenPx = (selector: string) =>
   window.page

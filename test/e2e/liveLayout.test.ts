@@ -1,23 +1,19 @@
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { LabWindow } from './labWindow';
-import { ARTIFACTS, ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
+import { expect, it } from 'vitest';
+import type { LabWindow } from './labWindow';
+import { setUpWindow } from './setUp';
+import { ARTIFACTS, QUIET } from './support';
 
 /** The page of the smallest desktop window, inside a frame and below a menu bar. */
 const SMALLEST = { width: 1008, height: 540 };
 const HEIGHTS = Array.from({ length: 28 }, (_, step) => SMALLEST.height + 20 * step);
 const SIZES = [SMALLEST.width, 1438].flatMap((width) => HEIGHTS.map((height) => ({ width, height })));
 
-let lab: ServedLab;
-let browser: Browser;
 let window: LabWindow;
 let atRest: Record<string, string[]>;
 
-beforeAll(async () => {
-  lab = await serveLab({ cluster: { ...QUIET, latency: { kind: 'fixed', ms: 15 } } });
-  browser = await launchChromium();
-  window = await LabWindow.open(browser, lab.url);
+setUpWindow({ cluster: { ...QUIET, latency: { kind: 'fixed', ms: 15 } } }, async (started) => {
+  ({ window } = started);
   // A ResizeObserver loop raises this event without an exception, so Playwright would not report it.
   await window.page.evaluate(() => {
     addEventListener('error', ({ message }) => {
@@ -25,15 +21,6 @@ beforeAll(async () => {
     });
   });
   await window.verdict.getByText(/^Recommended/).waitFor();
-});
-
-afterEach(() => {
-  expect(window.errors).toEqual([]);
-});
-
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 /** Runs in the page: the boxes of the panels, after the page's own observers have seen the window's size. */

@@ -1,25 +1,13 @@
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { LabWindow } from './labWindow';
-import { ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import type { LabWindow } from './labWindow';
+import { setUpWindow } from './setUp';
+import { QUIET } from './support';
 
-let lab: ServedLab;
-let browser: Browser;
 let window: LabWindow;
 let page: Page;
 
-beforeAll(async () => {
-  lab = await serveLab({ cluster: QUIET });
-  browser = await launchChromium();
-  window = await LabWindow.open(browser, lab.url);
-  page = window.page;
-});
-
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
-  expect(window.errors).toEqual([]);
-});
+setUpWindow({ cluster: QUIET }, (started) => ({ window, page } = started));
 
 const position = () => page.getByRole('search').getByRole('status').innerText();
 

@@ -61,7 +61,7 @@ export interface ServedLab {
 /** What `end` resolves to. On Windows a signal terminates the process, which then has no exit code. */
 export const ENDED_WELL = process.platform === 'win32' ? null : 0;
 
-interface ServeOptions {
+export interface ServeOptions {
   /** The folder for runs and settings, which is kept. Absent: a temporary one. */
   readonly keptFolder?: string;
   /** The stored cluster settings. Absent: those of a first launch, or those in `keptFolder`. */

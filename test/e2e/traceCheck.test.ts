@@ -1,23 +1,15 @@
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, QUIET, serveLab, type ServedLab } from './support';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { setUpLab } from './setUp';
+import { ARTIFACTS, newPage, QUIET } from './support';
 
-let lab: ServedLab;
-let browser: Browser;
 let page: Page;
 
-beforeAll(async () => {
-  lab = await serveLab({ cluster: QUIET });
-  browser = await launchChromium();
+setUpLab({ cluster: QUIET }, async ({ lab, browser }) => {
   page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
   await page.goto(lab.url);
   await page.getByRole('button', { name: /^safety checks/ }).click();
-});
-
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 function check(name: string, lines: readonly string[]): Promise<void> {

@@ -1,11 +1,10 @@
-import type { Browser, Page, WebSocketRoute } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import type { Page, WebSocketRoute } from 'playwright-core';
+import { afterEach, expect, it } from 'vitest';
 import { expectEvent, LabWindow } from './labWindow';
-import { ENDED_WELL, launchChromium, newPage, QUIET, serveLab, type ServedLab } from './support';
+import { setUpLab } from './setUp';
+import { newPage, QUIET } from './support';
 
 /** A person types at four keys per second, while the lab changes under the field. Each test continues from the last. */
-let lab: ServedLab;
-let browser: Browser;
 let page: Page;
 let other: LabWindow;
 let socket: WebSocketRoute;
@@ -16,9 +15,7 @@ const field = (name: string, on = page) => on.getByRole('textbox', { name, exact
 const latency = (on = page) => field('Latency, one way', on);
 const type = (text: string) => page.keyboard.type(text, { delay: KEY_MS });
 
-beforeAll(async () => {
-  lab = await serveLab({ cluster: QUIET });
-  browser = await launchChromium();
+setUpLab({ cluster: QUIET }, async ({ lab, browser }) => {
   page = await newPage(browser, { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
   await page.routeWebSocket('**/ws', (route) => {
     socket = route;
@@ -32,10 +29,6 @@ beforeAll(async () => {
 afterEach(async () => {
   // As shortcuts, a digit would select a node and a full stop would pause the view.
   expect(await page.locator('.node.selected, .chip.held').count()).toBe(0);
-});
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 async function begin(name: string, text: string): Promise<void> {

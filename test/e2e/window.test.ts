@@ -6,9 +6,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { expectEvent } from './labWindow';
-import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, serveLab, type ServedLab } from './support';
+import { setUpLab } from './setUp';
+import { ARTIFACTS, newPage, type ServedLab } from './support';
 
 /** The three journeys, in the built window, against five real processes. */
 let lab: ServedLab;
@@ -16,10 +17,9 @@ let browser: Browser;
 let page: Page;
 const complaints: string[] = [];
 
-beforeAll(async () => {
+setUpLab({}, async (started) => {
+  ({ lab, browser } = started);
   await mkdir(ARTIFACTS, { recursive: true });
-  lab = await serveLab();
-  browser = await launchChromium();
   page = await newPage(browser, {
     viewport: { width: 1280, height: 800 },
     colorScheme: 'light',
@@ -30,11 +30,6 @@ beforeAll(async () => {
   });
   page.on('pageerror', ({ message }) => complaints.push(message));
   await page.goto(lab.url);
-});
-
-afterAll(async () => {
-  await browser.close();
-  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 /** Who leads, as the window says it. */
