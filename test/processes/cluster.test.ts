@@ -6,7 +6,7 @@ import { monotonicMs } from '../../src/shared/basics/time';
 import type { NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';
-import { CALM, isAlive, startCluster, until } from './support';
+import { CALM, isAlive, put, startCluster, until } from './support';
 import { eventually } from '../eventually';
 
 let events: readonly LabEvent[];
@@ -19,12 +19,6 @@ async function start(settings: Partial<ClusterSettings> = {}): Promise<Cluster> 
 
 const nodesOf = (c: Cluster): readonly NodeSnapshot[] => c.snapshot().nodes;
 const nodeOf = (c: Cluster, id: number): NodeSnapshot => nodesOf(c)[id - 1]!;
-
-/** A client's command, acknowledged; it waits for a leader to send it to. */
-async function put(c: Cluster, key: string, value: string): Promise<void> {
-  await until('a leader', () => c.members.leader);
-  await perform(c, { type: 'propose', key, value });
-}
 
 /** Waits until one leader is followed by all running nodes that are not named, with logs of one length. */
 function agreement(c: Cluster, without: readonly number[] = []): Promise<number> {

@@ -4,7 +4,7 @@ import { sendCommand } from '../../src/lab/cluster/sendCommand';
 import { perform } from '../../src/lab/faults/actions';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import { MAX_TIMEOUT_MS, type ClusterSettings } from '../../src/shared/cluster/settings';
-import { isAlive, startCluster, until } from './support';
+import { isAlive, put, startCluster, until } from './support';
 
 let events: readonly LabEvent[];
 
@@ -16,11 +16,6 @@ async function start(settings: Partial<ClusterSettings> = {}): Promise<Cluster> 
 }
 
 const voters = (c: Cluster): readonly number[] => c.membership.voters;
-
-async function put(c: Cluster, key: string, value: string): Promise<void> {
-  await until('a leader', () => c.members.leader);
-  await perform(c, { type: 'propose', key, value });
-}
 
 async function read(c: Cluster, key: string): Promise<string | null> {
   const outcome = await sendCommand(c, { operation: { type: 'get', key }, through: null });

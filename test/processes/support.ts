@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 import { Cluster, type ClusterOptions } from '../../src/lab/cluster/cluster';
+import { perform } from '../../src/lab/faults/actions';
 import { childSpawner } from '../../src/lab/spawn/childSpawner';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
@@ -20,6 +21,13 @@ export const spawner = childSpawner(NODE_ENTRY);
 export async function scratchFolder(): Promise<{ path: string; remove: () => Promise<void> }> {
   const path = await mkdtemp(join(tmpdir(), 'raft-lab-test-'));
   return { path, remove: () => rm(path, { recursive: true, force: true }) };
+}
+
+/** An empty folder that is removed when the test ends. */
+export async function folderForTest(): Promise<string> {
+  const { path, remove } = await scratchFolder();
+  onTestFinished(remove);
+  return path;
 }
 
 /** What has not come by then does not come, ms: longer than the busiest machine takes. */
@@ -56,19 +64,24 @@ export async function startCluster(
   settings: Partial<ClusterSettings> = {},
   options: Pick<ClusterOptions, 'timersHeld'> = {},
 ): Promise<TestCluster> {
-  const folder = await scratchFolder();
-  onTestFinished(folder.remove);
+  const dataFolder = await folderForTest();
   const cluster = await Cluster.start({
     settings: { ...DEFAULT_SETTINGS, ...CALM, ...settings },
     spawner,
-    dataFolder: folder.path,
+    dataFolder,
     seed: 7,
     ...options,
   });
   onTestFinished(() => cluster.stop());
   const events: LabEvent[] = [];
   cluster.events.onEvent((event) => events.push(event));
-  return { cluster, events, dataFolder: folder.path };
+  return { cluster, events, dataFolder };
+}
+
+/** Waits for a leader, and then until the cluster acknowledges a write. */
+export async function put(cluster: Cluster, key: string, value: string): Promise<void> {
+  await until('a leader', () => cluster.members.leader);
+  await perform(cluster, { type: 'propose', key, value });
 }
 
 /** Is there a process with this id that runs? One that has ended but that nobody has reaped does not. */

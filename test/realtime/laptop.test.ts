@@ -6,19 +6,13 @@ import { parse } from 'csv-parse/sync';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { StampedFact } from '../../src/shared/cluster/facts';
-import { scratchFolder, startCluster, until } from '../processes/support';
+import { folderForTest, startCluster, until } from '../processes/support';
 import { startIn } from '../processes/terminal';
 import { needs } from '../needs';
 
-async function folder(): Promise<string> {
-  const { path, remove } = await scratchFolder();
-  onTestFinished(remove);
-  return path;
-}
-
 describe('a machine that sleeps during a measurement', needs('POSIX'), () => {
   it('repeats the trial, reports it, and records no data from the sleep', async () => {
-    const cwd = await folder();
+    const cwd = await folderForTest();
     const words = [
       '--kind',
       'steady',

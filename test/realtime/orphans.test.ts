@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
 import { bundle } from '../processes/bundle';
-import { isAlive, NODE_ENTRY, scratchFolder, until } from '../processes/support';
+import { folderForTest, isAlive, NODE_ENTRY, until } from '../processes/support';
 import { startIn } from '../processes/terminal';
 
 const ATTEMPTS = 5;
@@ -24,14 +24,11 @@ async function expectGoneWithinASecond(orphan: () => Promise<readonly number[]>)
   expect(Math.min(...tookMs)).toBeLessThanOrEqual(1000);
 }
 
-async function folder(): Promise<string> {
-  const { path, remove } = await scratchFolder();
-  onTestFinished(remove);
-  return path;
-}
-
 it('all nodes, including a paused one, exit within a second of the lab’s SIGKILL', async () => {
-  const [labEntry, dataFolder] = [await bundle('test/realtime/tinyLab.ts', await folder()), await folder()];
+  const [labEntry, dataFolder] = [
+    await bundle('test/realtime/tinyLab.ts', await folderForTest()),
+    await folderForTest(),
+  ];
   await expectGoneWithinASecond(async () => {
     const lab = fork(labEntry, [NODE_ENTRY, dataFolder], { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
     onTestFinished(() => void lab.kill('SIGKILL'));
@@ -46,7 +43,7 @@ it('all nodes, including a paused one, exit within a second of the lab’s SIGKI
 });
 
 it('up leaves no node behind when it is killed itself', async () => {
-  const cwd = await folder();
+  const cwd = await folderForTest();
   await expectGoneWithinASecond(async () => {
     const lab = startIn(cwd, 'up', '--nodes', '3');
     await until('three nodes', () => lab.out().match(/is process \d+/g)?.length === 3);

@@ -138,7 +138,6 @@ export class FakeLab implements LabApi {
   #listener: ConnectionListener | null = null;
   #sequence = 0;
   #measuring: Measuring | null = null;
-  #coalesced = 0;
   #logRange: LogRange | null = null;
   /** Each answers its command once it can. */
   #waiting: (() => boolean)[] = [];
@@ -203,11 +202,6 @@ export class FakeLab implements LabApi {
     this.#listener?.state({ kind: 'connected' });
   }
 
-  /** Pretends that the window fell behind. */
-  fallBehind(frames: number): void {
-    this.#coalesced += frames;
-  }
-
   /** Whether frames announce a cluster that this window did not ask for. */
   isStarting = false;
 
@@ -235,9 +229,8 @@ export class FakeLab implements LabApi {
       sweep: this.sweeps.progress(),
       sweepQueue: this.sweeps.queue,
       manualElections: this.manual.length,
-      coalesced: this.#coalesced,
+      coalesced: 0,
     };
-    this.#coalesced = 0;
     return structuredClone(frame);
   }
 

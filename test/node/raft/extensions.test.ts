@@ -10,6 +10,7 @@ import {
   requestVote,
   sent,
   sentBy,
+  settledLeader,
   stepDurably,
   TIMING,
   voteReply,
@@ -166,15 +167,8 @@ describe('CheckQuorum (thesis §6.2, §4.2.3)', () => {
 });
 
 describe('leadership transfer (thesis §3.10)', () => {
-  function leader() {
-    const core = newCore();
-    elect(core, [2], 0);
-    for (const from of [2, 3]) core.step(receive(appendReply({ from, index: 1 })), 1);
-    return core;
-  }
-
   it('a target that is up to date is told to start at once; commands are refused meanwhile', () => {
-    const core = leader();
+    const core = settledLeader();
     const output = core.step({ type: 'transferLeadership', target: 3 }, 2);
     expect(sent(output, 'TimeoutNow')).toMatchObject([{ to: 3, term: 1 }]);
     expect(core).toMatchObject({ transferTarget: 3, canPropose: false });
@@ -183,7 +177,7 @@ describe('leadership transfer (thesis §3.10)', () => {
   });
 
   it('a target that is behind is brought up to date first', () => {
-    const core = leader();
+    const core = settledLeader();
     stepDurably(core, { type: 'propose', command: command(1) }, 2);
     const output = core.step({ type: 'transferLeadership', target: 2 }, 3);
     expect(sent(output, 'TimeoutNow')).toEqual([]);
@@ -191,7 +185,7 @@ describe('leadership transfer (thesis §3.10)', () => {
   });
 
   it('entries that the target has lost are sent again at once, not at the next heartbeat', () => {
-    const core = leader();
+    const core = settledLeader();
     stepDurably(core, { type: 'propose', command: command(1) }, 2);
     const output = core.step({ type: 'transferLeadership', target: 3 }, 3);
     expect(sent(output, 'AppendEntries')).toMatchObject([{ to: 3, prevLogIndex: 2, entries: [] }]);
@@ -220,7 +214,7 @@ describe('leadership transfer (thesis §3.10)', () => {
   });
 
   it('repeating a transfer request does not extend its deadline, but a new target does', () => {
-    const core = leader();
+    const core = settledLeader();
     core.step({ type: 'transferLeadership', target: 3 }, 2);
     core.step({ type: 'transferLeadership', target: 3 }, 50);
     core.step({ type: 'tick' }, 150);
@@ -231,7 +225,7 @@ describe('leadership transfer (thesis §3.10)', () => {
   });
 
   it('TimeoutNow is repeated with each heartbeat, and given up after an election timeout', () => {
-    const core = leader();
+    const core = settledLeader();
     core.step({ type: 'transferLeadership', target: 3 }, 2);
     expect(sent(core.step({ type: 'tick' }, 75), 'TimeoutNow')).toHaveLength(1);
     core.step({ type: 'tick' }, 150);
@@ -241,7 +235,7 @@ describe('leadership transfer (thesis §3.10)', () => {
   });
 
   it('a transfer to the leader itself cancels one under way; to an unknown server it does nothing', () => {
-    const core = leader();
+    const core = settledLeader();
     core.step({ type: 'transferLeadership', target: 3 }, 2);
     core.step({ type: 'transferLeadership', target: 9 }, 3);
     expect(core.transferTarget).toBe(3);
@@ -250,7 +244,7 @@ describe('leadership transfer (thesis §3.10)', () => {
   });
 
   it('a transfer ends when the leader loses leadership', () => {
-    const core = leader();
+    const core = settledLeader();
     core.step({ type: 'transferLeadership', target: 3 }, 2);
     core.step(receive(append({ term: 2, from: 3 })), 3);
     elect(core, [2], 4);
@@ -262,7 +256,7 @@ describe('leadership transfer (thesis §3.10)', () => {
     core.step(receive(append()), 1);
     const output = core.step({ type: 'transferLeadership', target: 3 }, 2);
     expect(output.sendNow).toEqual([{ type: 'TransferRequest', from: 1, to: 2, term: 1, target: 3 }]);
-    const lead = leader();
+    const lead = settledLeader();
     lead.step(receive({ type: 'TransferRequest', from: 2, to: 1, term: 1, target: 2 }), 3);
     expect(lead.transferTarget).toBe(2);
     const later = newCore({}, { currentTerm: 4 });

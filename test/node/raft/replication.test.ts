@@ -13,19 +13,12 @@ import {
   receive,
   sent,
   sentBy,
+  settledLeader,
   stepDurably,
 } from './support';
 
 const logOf = (core: RaftCore): number[] =>
   Array.from({ length: core.lastLogIndex }, (_, i) => core.termAt(i + 1));
-
-/** Leader of term 1 with its no-op acknowledged by both followers. */
-function settledLeader(): RaftCore {
-  const core = newCore();
-  elect(core, [2], 0);
-  for (const from of [2, 3]) core.step(receive(appendReply({ from, index: 1 })), 1);
-  return core;
-}
 
 describe('§5.3 log replication: the follower', () => {
   it('"If the follower does not find an entry in its log with the same index and term, then it refuses"', () => {

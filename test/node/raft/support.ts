@@ -96,3 +96,11 @@ export function elect(core: RaftCore, servers: readonly number[], nowMs: number)
   if (core.role !== 'leader' || output === undefined) throw new Error('not elected');
   return output;
 }
+
+/** Leader of term 1 with its no-op acknowledged by both followers. */
+export function settledLeader(): RaftCore {
+  const core = newCore();
+  elect(core, [2], 0);
+  for (const from of [2, 3]) core.step(receive(appendReply({ from, index: 1 })), 1);
+  return core;
+}
