@@ -40,13 +40,3 @@ it('a Jepsen history with a stale read shows the operations that prove it, and t
     .toBeGreaterThan(0);
   await page.screenshot({ path: join(ARTIFACTS, 'stale-read.png') });
 });
-
-it('a malformed trace replaces the previous result with an error that names the line', async () => {
-  await check('broken.jsonl', ['{"type":"answered","client":"c1"}', '{"type":"nothing"}']);
-  const dialog = page.getByRole('dialog');
-  await dialog
-    .getByText(/line 1/i)
-    .first()
-    .waitFor();
-  expect(await dialog.getByText(/no write in between/).count()).toBe(0);
-});

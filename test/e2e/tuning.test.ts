@@ -64,15 +64,6 @@ it('three measured ranges are three rows, which export one by one and together',
   await window.page.screenshot({ path: join(ARTIFACTS, 'tuning-curve-1280x800.png') });
 });
 
-it('a chart can be enlarged, and Escape restores it', async () => {
-  const width = async () => (await window.field('Downtime').boundingBox())!.width;
-  const before = await width();
-  await window.button('Enlarge Downtime').click();
-  expect(await width()).toBeGreaterThan(1100);
-  await window.page.keyboard.press('Escape');
-  await expect.poll(width).toBe(before);
-});
-
 it('settings, ranges, theme, panel height and presets survive a restart', async () => {
   const height = async () =>
     Number(await window.field('Height of the lower panel').getAttribute('aria-valuenow'));

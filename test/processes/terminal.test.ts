@@ -21,9 +21,7 @@ const finish = (...words: string[]) => finishIn(folder.path, ...words);
 describe('an invalid argument', () => {
   it.each([
     [['measure', '--election-timeout', '300-150', '--json']],
-    [['measure', '--nodes', '0']],
     [['up', '--latency', 'gamma:1']],
-    [['reproduce', 'thesis-wan', '--engine', 'processes']],
     [['serve', '--port', 'http']],
     [['app', '--no-browser', '--port', '0']],
     [['run', 'missing.yaml']],

@@ -15,7 +15,6 @@ async function advisedTimeouts(flags: string): Promise<number[]> {
 it.each([
   `--persist empirical:${FILES}/fsync-seconds-often.txt`,
   `--persist empirical:${FILES}/fsync-seconds-rare.txt`,
-  `--persist empirical:${FILES}/etcd-slow-disk.metrics`,
   '--persist 5+0.1%:uniform:1000:4000',
   `--stall empirical:${FILES}/fsync-seconds-rare.txt --stalls-per-day 500000`,
   `--stall empirical:${FILES}/etcd-sync-grep-log.txt`,

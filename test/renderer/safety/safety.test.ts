@@ -95,10 +95,13 @@ it('the safety view checks several files and locates a violation by file and lin
   expect(document.querySelector('[role="alert"]')!.textContent).toMatch(/^n3, line 2: /);
 });
 
-it('the safety view reports what is wrong with an invalid trace', async () => {
-  const { button } = await start();
+it('the safety view replaces its result with what is wrong with an invalid trace', async () => {
+  const { button, text } = await start();
   await click(button(/^safety checks/));
+  await choose(example);
+  expect(text()).toContain('Leader Completenessviolated');
   await choose('hello', 'notes.txt');
+  expect(text()).not.toContain('violated');
   expect(document.querySelector('[role="alert"]')!.textContent).toMatch(
     /^notes.txt, line 1: this is not JSON/,
   );

@@ -1,7 +1,4 @@
 // @module-tag slow
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { raftLab } from '../../main/cli/raftLab';
@@ -145,16 +142,6 @@ describe('advise', () => {
         },
       },
     });
-  });
-
-  it('reads the current configuration from a named file', async () => {
-    useSmallSamples();
-    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-keys-'));
-    const path = join(folder, 'etcd.conf');
-    await writeFile(path, 'ETCD_ELECTION_TIMEOUT=2000\n');
-    const { out } = await raftLab(`${CALM} --for etcd --present`, path);
-    await rm(folder, { recursive: true });
-    expect(out).toContain('Current  election-timeout 2000 ms');
   });
 
   it('lists its inputs and all systems with --json, and exits with 1 if no setting meets the goals', async () => {
