@@ -1,7 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -9,6 +8,7 @@ import { WebSocket } from 'ws';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { SOCKET_PATH } from '../../src/shared/contract/bridge';
 import { OFFER_PATH } from '../../src/shared/results/export';
+import { folderForSuite } from '../folders';
 import { firstMatch, launchChromium, newPage, QUIET, storeCluster } from './support';
 import { needs } from '../needs';
 
@@ -27,17 +27,14 @@ const COPIED = [
 ];
 
 /** A copy of the project, so that its sources can be edited. */
-let project: string;
+const project = folderForSuite();
 
 beforeAll(async () => {
-  project = await mkdtemp(join(tmpdir(), 'raft-lab-dev-'));
   for (const name of COPIED) await cp(join(ROOT, name), join(project, name), { recursive: true });
   await symlink(join(ROOT, 'node_modules'), join(project, 'node_modules'), 'junction');
   await mkdir(join(project, 'runs'));
   await storeCluster(join(project, 'runs'), QUIET);
 });
-
-afterAll(() => rm(project, { recursive: true, force: true, maxRetries: 5 }));
 
 /** In a process group of its own, as a shell starts it. */
 function startDev(words: readonly string[], env: NodeJS.ProcessEnv = {}): ChildProcess {

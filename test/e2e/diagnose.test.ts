@@ -1,11 +1,11 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { CHUNK_BYTES } from '../../src/shared/contract/diagnosing';
+import { folderForSuite } from '../folders';
 import { fakeEtcd, metricsPage, STATUS, status } from '../tools/watch/fakeEtcd';
 import { expectAccessible, loadAxe } from './axe';
 import type { LabWindow } from './labWindow';
@@ -17,15 +17,12 @@ const SLOW_DISK = fileURLToPath(new URL('../fixtures/incidents/etcd-17', import.
 
 let window: LabWindow;
 let page: Page;
-let scratch: string;
+const scratch = folderForSuite();
 
 setUpWindow({ cluster: QUIET }, async (started) => {
   ({ window, page } = started);
-  scratch = await mkdtemp(join(tmpdir(), 'raft-lab-diagnose-'));
   await loadAxe(page);
 });
-
-afterAll(() => rm(scratch, { recursive: true }));
 
 const region = (name: string): Locator => page.getByRole('region', { name, exact: true });
 const hasFocus = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);

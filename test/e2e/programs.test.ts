@@ -1,5 +1,4 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { etcd } from '../../src/lab/systems/etcd';
@@ -7,13 +6,13 @@ import { findProgram } from '../../src/lab/systems/program';
 import { LabWindow } from './labWindow';
 import { ARTIFACTS, launchChromium, QUIET, serveLab } from './support';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 it(
   'a missing program leads to the dialog, and the one chosen there is run and recorded',
   needs('etcd', 'POSIX'),
   async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-programs-'));
-    onTestFinished(() => rm(folder, { recursive: true, force: true }));
+    const folder = folderForTest();
     const home = join(folder, `etcd-v9.9.9-${'linux_amd64_'.repeat(12)}`, '<b>my tools');
     const program = join(home, 'etcd');
     await mkdir(home, { recursive: true });

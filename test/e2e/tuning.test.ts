@@ -1,13 +1,13 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { folderForSuite } from '../folders';
 import { LabWindow } from './labWindow';
 import { ARTIFACTS, ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
 
 /** Tune, measure, export and restart, on real nodes. Each test continues from the one before. */
-let folder: string;
+const folder = folderForSuite();
 let lab: ServedLab;
 let browser: Browser;
 let window: LabWindow;
@@ -23,7 +23,6 @@ async function stop(): Promise<void> {
 }
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-runs-'));
   browser = await launchChromium();
   await start(QUIET);
 });
@@ -33,7 +32,6 @@ afterEach(() => {
 afterAll(async () => {
   await stop();
   await browser.close();
-  await rm(folder, { recursive: true });
 });
 
 /** Longest timeout and number of trials. */

@@ -1,19 +1,17 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readdir } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { TraceRecorder } from '../../src/lab/runs/traces';
 import { labBackend } from '../../src/main/backend';
 import { LabError } from '../../src/shared/basics/errors';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
+import { folderForTest } from '../folders';
 
 let runsFolder: string;
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-backend-'));
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
-afterEach(async () => {
+afterEach(() => {
   vi.restoreAllMocks();
-  await rm(runsFolder, { recursive: true });
 });
 
 const backend = () =>

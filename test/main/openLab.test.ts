@@ -1,14 +1,13 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { openLab } from '../../src/main/openLab';
 import { CALLS } from '../../src/shared/contract/calls';
-import { scratchFolder } from '../processes/support';
+import { folderForTest } from '../folders';
 
 it('the core and the tools together answer exactly the calls of the contract', async () => {
-  const folder = await scratchFolder();
-  onTestFinished(folder.remove);
+  const folder = folderForTest();
   const lab = await openLab({
     host: 'browser',
-    runsFolder: folder.path,
+    runsFolder: folder,
     scenariosFolder: 'scenarios',
     spawner: { fork: () => expect.unreachable() },
   });

@@ -1,7 +1,6 @@
-import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { relabelRun } from '../../src/lab/runs/library';
 import { deleteRun } from '../../src/lab/runs/trash';
 import { beginUnfinished } from '../../src/lab/runs/unfinished';
@@ -9,17 +8,15 @@ import { storedResults } from '../../src/main/storedResults';
 import { FileOffers } from '../../src/service/windows/fileOffers';
 import { AMONG_OTHERS, copyRun } from '../lab/runs/copiedRuns';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 const SWEEP = '2026-12-18T15-08-44Z-range-and-latency';
 const RELEASED_SWEEP = join(import.meta.dirname, '../fixtures/released/format-1/sweeps', SWEEP);
 
 let runs, runId;
 beforeEach(() => {
-  runs = mkdtempSync(join(tmpdir(), 'raft-lab-stored-'));
+  runs = folderForTest();
   runId = copyRun(runs, 0);
-});
-afterEach(() => {
-  rmSync(runs, { recursive: true });
 });
 
 const newLab = () => storedResults(runs, join(runs, 'sweeps'), new FileOffers());

@@ -1,5 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -12,10 +11,11 @@ import { RaftNode } from '../../src/node/node';
 import { snapshotPath } from '../../src/node/storage/paths';
 import { DEFAULT_SETTINGS, timingOf } from '../../src/shared/cluster/settings';
 import { NO_DELAY } from '../../src/shared/delays/distribution';
+import { folderForTest } from '../folders';
 
 /** Starts the only node of a cluster in this process, and has it commit a command that is worth compacting. */
 async function loneLeader(isHosted) {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-paused-'));
+  const folder = folderForTest();
   const walPath = join(folder, 'node.wal');
   const real = new PreciseClock();
   const clock = isHosted ? new InstanceClock(real, 10) : real;
@@ -44,7 +44,6 @@ async function loneLeader(isHosted) {
   onTestFinished(async () => {
     clock.hold();
     await node.close();
-    rmSync(folder, { recursive: true });
   });
   const handle = (message) => {
     const act = () => {

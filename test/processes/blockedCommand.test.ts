@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtemp, open, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { folderForTest } from '../folders';
 import { startIn } from './terminal';
 import { needs } from '../needs';
 
 it('a signal ends a command whose input blocks forever', needs('POSIX'), async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-blocked-'));
+  const folder = folderForTest();
   const pipe = join(folder, 'trials.csv');
   execFileSync('mkfifo', [pipe]);
   const command = startIn(folder, 'import', pipe);
@@ -15,7 +15,6 @@ it('a signal ends a command whose input blocks forever', needs('POSIX'), async (
   const writer = await open(pipe, 'w');
   onTestFinished(async () => {
     await writer.close();
-    await rm(folder, { recursive: true });
   });
   command.child.kill('SIGTERM');
   const { code, signal } = await command.ended;

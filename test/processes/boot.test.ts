@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { CODE_CACHE, makeCodeCache } from '../../scripts/lib/codeCache.mjs';
 import { codeCacheArgument } from '../../src/shared/cluster/control/codeCacheFolder';
+import { folderForTest } from '../folders';
 import { configOf, NodeProcess } from './nodeProcess';
-import { scratchFolder } from './support';
 
 const OUT = fileURLToPath(new URL('../../out/', import.meta.url));
 
@@ -22,13 +22,13 @@ const LOADER = `
   require('./node.cjs');
 `;
 
-let folder: { path: string; remove: () => Promise<void> };
+let folder: string;
 
 /** A build of its own, with this for a cache; null: without one. */
 async function buildWith(cache: Uint8Array | null): Promise<string> {
-  const main = join(folder.path, 'main');
+  const main = join(folder, 'main');
   for (const name of ['node.cjs', 'raftNode.cjs']) await copyFile(join(OUT, 'main', name), join(main, name));
-  if (cache !== null) await writeFile(join(folder.path, CODE_CACHE), cache);
+  if (cache !== null) await writeFile(join(folder, CODE_CACHE), cache);
   return main;
 }
 
@@ -40,10 +40,9 @@ function loadedFrom(main: string, ...args: string[]): string {
 }
 
 beforeEach(async () => {
-  folder = await scratchFolder();
-  await mkdir(join(folder.path, 'main'));
+  folder = folderForTest();
+  await mkdir(join(folder, 'main'));
 });
-afterEach(() => folder.remove());
 
 describe('a node’s program', () => {
   it('is loaded from the code cache that was built', () => {
@@ -87,8 +86,8 @@ describe('a node’s program', () => {
 
   it('is loaded from a cache in the folder that its arguments name', async () => {
     const main = await buildWith(null);
-    expect(loadedFrom(main, codeCacheArgument(folder.path))).toBe('null');
-    expect(loadedFrom(main, codeCacheArgument(folder.path))).toBe('true');
+    expect(loadedFrom(main, codeCacheArgument(folder))).toBe('null');
+    expect(loadedFrom(main, codeCacheArgument(folder))).toBe('true');
     expect(await readdir(main)).toEqual(['node.cjs', 'raftNode.cjs']);
   });
 });
@@ -96,5 +95,5 @@ describe('a node’s program', () => {
 it('a node that cannot start fails the build', async () => {
   const main = await buildWith(null);
   await writeFile(join(main, 'raftNode.cjs'), 'process.exit(3);');
-  await expect(makeCodeCache(folder.path)).rejects.toThrow('exit code 3');
+  await expect(makeCodeCache(folder)).rejects.toThrow('exit code 3');
 });

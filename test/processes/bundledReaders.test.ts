@@ -1,25 +1,19 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
+import { folderForSuite } from '../folders';
 import { fixturePath } from '../testData';
-import { scratchFolder } from './support';
 import { finishIn } from './terminal';
 
 // Unit tests cover the readers' cases. These tests show that the build includes each reader and its library.
 
-let folder;
+const folder = folderForSuite();
 
 beforeAll(async () => {
-  folder = await scratchFolder();
   const operation = (f, value) =>
     ['invoke', 'ok'].map((type) => `{:process 0 :type :${type} :f :${f} :value ${value}}\n`);
-  await writeFile(
-    join(folder.path, 'history.edn'),
-    [...operation('write', 1), ...operation('read', 1)].join(''),
-  );
+  await writeFile(join(folder, 'history.edn'), [...operation('write', 1), ...operation('read', 1)].join(''));
 });
-
-afterAll(() => folder.remove());
 
 const advise = (file) => ['advise', '--for', 'etcd', '--present', fixturePath(`inputs/${file}`)];
 
@@ -30,7 +24,7 @@ it.each([
   ['TOML', advise('pd.toml'), /Current.*\b3000 ms/],
   ['YAML', advise('kubeadm-v1beta4.yaml'), /Current.*\b5000 ms/],
 ])('the built command line reads %s', async (_, words, expected) => {
-  const { code, out, err } = await finishIn(folder.path, ...words);
+  const { code, out, err } = await finishIn(folder, ...words);
   expect(code, err).toBe(0);
   expect(out).toMatch(expected);
 });

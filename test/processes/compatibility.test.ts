@@ -1,18 +1,17 @@
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { RECIPE } from '../../scripts/compatibility/recipe.mjs';
 import { recordSet } from '../../scripts/compatibility/recordSet.mjs';
 import { run } from '../../scripts/lib/run.mjs';
-import { scratchFolder } from './support';
+import { folderForTest } from '../folders';
 
-let folder: Awaited<ReturnType<typeof scratchFolder>>;
+let folder: string;
 
-beforeEach(async () => {
-  folder = await scratchFolder();
+beforeEach(() => {
+  folder = folderForTest();
 });
-afterEach(() => folder.remove());
 
 async function compatibility(...args: string[]) {
   let said = '';
@@ -30,7 +29,7 @@ async function edit(path: string, change: (json) => void): Promise<void> {
 
 /** Records two calls of the release's recipe, on one run, one sweep and one experiment file. */
 async function recordSmallSet(set: string): Promise<void> {
-  const experiments = join(folder.path, 'experiments');
+  const experiments = join(folder, 'experiments');
   await mkdir(experiments);
   await writeFile(join(experiments, 'old.yaml'), 'cluster: { nodes: 3 }\n');
   const { measurePause, check } = RECIPE.callsOn(String);
@@ -43,7 +42,7 @@ async function recordSmallSet(set: string): Promise<void> {
 }
 
 it('a recorded set fails the check for each promise that the build does not keep', async () => {
-  const set = join(folder.path, 'next');
+  const set = join(folder, 'next');
   // The recording fails unless the build passes the new set.
   await recordSmallSet(set);
 

@@ -1,12 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { post } from '../../src/lab/systems/post';
 import { findSyncGate } from '../../src/lab/systems/syncGate';
 import type { Diagnosis } from '../../src/shared/diagnosis/diagnosis';
+import { folderForTest } from '../folders';
 import { raftLab } from '../main/cli/raftLab';
 import { etcdMembers, type EtcdMember } from './etcdMembers';
-import { scratchFolder, until } from './support';
+import { until } from './support';
 import { needs } from '../needs';
 
 const STALL_MS = 3000;
@@ -53,13 +54,12 @@ it(
   'the advice for a disk stall that deposed a real etcd leader keeps it through the same stall',
   needs('etcd', 'Linux'),
   async () => {
-    const folder = await scratchFolder();
-    onTestFinished(folder.remove);
+    const folder = folderForTest();
     const gate = await findSyncGate('.wal');
     if ('problem' in gate) throw new Error(`A slow disk ${gate.problem}.`);
-    const members = await etcdMembers(folder.path, [{}, {}, {}], 'http', gate);
+    const members = await etcdMembers(folder, [{}, {}, {}], 'http', gate);
     async function diagnose(): Promise<Diagnosis> {
-      const paths = members.map((_, i) => join(folder.path, `m${i}.log`));
+      const paths = members.map((_, i) => join(folder, `m${i}.log`));
       await Promise.all(members.map((member, i) => writeFile(paths[i]!, member.log())));
       const { code, out, err } = await raftLab('diagnose --json', ...paths);
       expect({ code, err }).toEqual({ code: 0, err: '' });

@@ -1,7 +1,7 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { Cluster } from '../../src/lab/cluster/cluster';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { runOnLiveCluster } from '../../src/lab/processes/runOnLiveCluster';
@@ -11,15 +11,13 @@ import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { trialRecordSchema } from '../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import { spawner, scratchFolder, startCluster } from './support';
+import { folderForTest } from '../folders';
+import { spawner, startCluster } from './support';
 
-let folder: { path: string; remove: () => Promise<void> };
+let folder: string;
 
-beforeEach(async () => {
-  folder = await scratchFolder();
-});
-afterEach(async () => {
-  await folder.remove();
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 const never = (): AbortSignal => new AbortController().signal;
@@ -52,7 +50,7 @@ describe('measuring with real processes', () => {
     live.cluster.events.onLog(
       ({ started, writes }) => started && replayed.push(writes[0]?.terms.length ?? 0),
     );
-    const recorder = await RunRecorder.create(folder.path, experiment, { version: '0.0.0' });
+    const recorder = await RunRecorder.create(folder, experiment, { version: '0.0.0' });
     await runOnLiveCluster(live.cluster, experiment, {
       recorder,
       signal: never(),
@@ -69,7 +67,7 @@ describe('measuring with real processes', () => {
     const summary = await runOnNewClusters({
       experiment,
       spawner,
-      runsFolder: folder.path,
+      runsFolder: folder,
       version: '0.0.0',
       signal: never(),
       onProgress: ({ newTrials }) => told.push(...newTrials),
@@ -79,7 +77,7 @@ describe('measuring with real processes', () => {
     // The earliest possible: the shortest timeout, less the longest time since a heartbeat that was not late.
     expect(summary.downtimeMs.p50).toBeGreaterThan(150 - 75);
     expect(summary.downtimeMs.min).toBeGreaterThan(0);
-    const trials = await loadTrials(folder.path, told[0]!.runId);
+    const trials = await loadTrials(folder, told[0]!.runId);
     expect(trials).toHaveLength(10);
     const csv = await readFile(join(summary.runFolder!, 'trials.csv'), 'utf8');
     const rows: Record<string, string>[] = parse(csv, { columns: true });
@@ -101,7 +99,7 @@ describe('measuring with real processes', () => {
     await runOnNewClusters({
       experiment: experimentSchema.parse({ trials: 8, concurrency: 2 }),
       spawner,
-      runsFolder: folder.path,
+      runsFolder: folder,
       version: '0.0.0',
       signal: never(),
       onProgress: ({ newTrials }) => {
@@ -125,7 +123,7 @@ describe('measuring with real processes', () => {
         },
       }),
       spawner,
-      runsFolder: folder.path,
+      runsFolder: folder,
       version: '0.0.0',
       signal: never(),
       onProgress: ({ newTrials }) => {
@@ -151,11 +149,11 @@ describe('measuring with real processes', () => {
     const cluster = await Cluster.start({
       settings,
       spawner,
-      dataFolder: join(folder.path, 'data'),
+      dataFolder: join(folder, 'data'),
       seed: 3,
     });
     try {
-      const recorder = await RunRecorder.create(folder.path, experiment, { version: '0.0.0' });
+      const recorder = await RunRecorder.create(folder, experiment, { version: '0.0.0' });
       const stop = new AbortController();
       const summary = await runOnLiveCluster(cluster, experiment, {
         recorder,
@@ -165,7 +163,7 @@ describe('measuring with real processes', () => {
         },
       });
       expect(summary.trials).toBe(3);
-      const trials = await loadTrials(folder.path, recorder.runId);
+      const trials = await loadTrials(folder, recorder.runId);
       trials.forEach(expectSound);
       expect(trials.map(({ crashMode }) => crashMode)).toEqual(['pause', 'pause', 'pause']);
       expect(cluster.snapshot().nodes.map(({ process }) => process)).toEqual(Array(3).fill('running'));

@@ -10,7 +10,8 @@ import type { Spawner } from '../../src/lab/spawn/spawner';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { verdictOn } from '../../src/shared/results/target';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
-import { isAlive, spawner, scratchFolder, until } from './support';
+import { folderForTest } from '../folders';
+import { isAlive, spawner, until } from './support';
 import { finishIn, startIn } from './terminal';
 import { withWarmHosts } from '../../src/lab/spawn/warmHosts';
 import { BoundedMean } from '../../src/lab/statistics/boundedMean';
@@ -18,14 +19,13 @@ import { needs } from '../needs';
 
 type Row = Record<string, string>;
 
-let folder: Awaited<ReturnType<typeof scratchFolder>>;
+let folder: string;
 
-beforeEach(async () => {
-  folder = await scratchFolder();
+beforeEach(() => {
+  folder = folderForTest();
 });
-afterEach(async () => {
+afterEach(() => {
   vi.unstubAllEnvs();
-  await folder.remove();
 });
 
 const rowsOf = async (...path: string[]) =>
@@ -60,7 +60,7 @@ async function runFast(
   const summary = await runOnNewClusters({
     experiment: parseExperiment(`fast: true\n${text}`, 'test.yaml'),
     spawner: hostsOnly,
-    runsFolder: folder.path,
+    runsFolder: folder,
     version: '0.0.0',
     until: { timeLimitMs },
     signal,
@@ -76,7 +76,7 @@ async function runFast(
 
 it('measure --fast stops at its precision, reports its crash mode, and matches its CSV', async () => {
   const words = ['measure', '--fast', '--latency', '15', '--precision', '5%', '--json', '--out', 'runs'];
-  const { code, out, err } = await finishIn(folder.path, ...words);
+  const { code, out, err } = await finishIn(folder, ...words);
   expect(code, err).toBe(0);
   const result = JSON.parse(out) as {
     trials: number;
@@ -173,7 +173,7 @@ it.each([
   [['--no-stretch'], 1],
 ])('measure --fast %j on a LAN reports and stores the factor %d', async (flags, stretch) => {
   const words = ['measure', '--fast', '--nodes', '3', '--latency', '0.3', '--trials', '20', '--out', 'runs'];
-  const { code, out, err } = await finishIn(folder.path, ...words, '--json', ...flags);
+  const { code, out, err } = await finishIn(folder, ...words, '--json', ...flags);
   expect(code, err).toBe(0);
   const result = JSON.parse(out);
   const stored = JSON.parse(await readFile(join(result.runFolder, 'experiment.json'), 'utf8'));
@@ -204,8 +204,8 @@ it('the death of a host loses no trial', async () => {
   expect(events).toContainEqual(expect.stringMatching(/process that hosts node [A-E] died/));
   expect(pids).toHaveLength(6);
   expect(summary.startedOver).toBeGreaterThan(0);
-  const [runId = ''] = await readdir(folder.path);
-  const numbers = (await loadTrials(folder.path, runId)).map(({ trial }) => trial);
+  const [runId = ''] = await readdir(folder);
+  const numbers = (await loadTrials(folder, runId)).map(({ trial }) => trial);
   expect(numbers.sort((a, b) => a - b)).toEqual([...Array(80).keys()]);
 });
 
@@ -287,7 +287,7 @@ it('a slow flush changes nothing by default, and is named as the cause with --du
   vi.stubEnv('NODE_OPTIONS', `--import ${new URL('../fixtures/slow-flush.mjs', import.meta.url).href}`);
   const measure = async (...more: string[]) => {
     const words = ['measure', '--fast', '--latency', '15', '--trials', '2', '--json', '--out', 'runs'];
-    const { out, err } = await finishIn(folder.path, ...words, ...more);
+    const { out, err } = await finishIn(folder, ...words, ...more);
     const { machine } = JSON.parse(await readFile(join(JSON.parse(out).runFolder, 'summary.json'), 'utf8'));
     return { err, writeMs: machine.persistMs };
   };
@@ -306,7 +306,7 @@ it('warm hosts serve runs with other settings, and one that died meanwhile is re
     const summary = await runOnNewClusters({
       experiment: parseExperiment(`fast: true\ntrials: 6\ncluster: { ${cluster} }`, 'test.yaml'),
       spawner: warm,
-      runsFolder: folder.path,
+      runsFolder: folder,
       version: '0.0.0',
       signal: new AbortController().signal,
       onProgress: () => undefined,
@@ -328,7 +328,7 @@ it('warm hosts serve runs with other settings, and one that died meanwhile is re
 
 it('measure --fast --target ends with a verdict that holds for all saved trials', async () => {
   const words = ['measure', '--fast', '--latency', '15', '--target', '50%', '--json', '--out', 'runs'];
-  const { code, out, err } = await finishIn(folder.path, ...words);
+  const { code, out, err } = await finishIn(folder, ...words);
   expect(code, err).toBe(0);
   const { target, runFolder } = JSON.parse(out);
   const rows = await rowsOf(runFolder, 'trials.csv');
@@ -366,10 +366,10 @@ it(
   needs('POSIX', 'Linux'),
   async () => {
     await writeFile(
-      join(folder.path, 'sweep.yaml'),
+      join(folder, 'sweep.yaml'),
       'axes: [{ parameter: latency, values: "10,15" }]\nstop: { trials: 60 }\nbase: {}',
     );
-    const { child, err, ended } = startIn(folder.path, 'sweep', 'sweep.yaml', '--fast', '--out', 'sweeps');
+    const { child, err, ended } = startIn(folder, 'sweep', 'sweep.yaml', '--fast', '--out', 'sweeps');
     await until('some trials are done', () => /\d+\/120/.test(err()));
     const children = await readFile(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8');
     const pids = children.trim().split(' ').map(Number);
@@ -378,11 +378,11 @@ it(
     await ended;
     await until('all hosts are gone', () => !pids.some(isAlive));
 
-    const [sweepId = ''] = await readdir(join(folder.path, 'sweeps'));
-    const resumed = await finishIn(folder.path, 'sweep', '--resume', join('sweeps', sweepId));
+    const [sweepId = ''] = await readdir(join(folder, 'sweeps'));
+    const resumed = await finishIn(folder, 'sweep', '--resume', join('sweeps', sweepId));
     expect(resumed.code, resumed.err).toBe(0);
     expect(resumed.err).toMatch(/Fast mode: .*dropped/);
-    const cells = await rowsOf(folder.path, 'sweeps', sweepId, 'cells.csv');
+    const cells = await rowsOf(folder, 'sweeps', sweepId, 'cells.csv');
     expect(cells).toMatchObject(
       [10, 15].map((ms) => ({ latency: `${ms}`, trials: '60', crash_mode: 'drop' })),
     );
@@ -416,7 +416,7 @@ it(
         'test.yaml',
       ),
       spawner: stopping,
-      runsFolder: folder.path,
+      runsFolder: folder,
       version: '0.0.0',
       signal: new AbortController().signal,
       onProgress: () => undefined,

@@ -8,8 +8,9 @@ import { WireCodec } from '../../src/node/transport/codec';
 import { openUdp, type UdpSocket } from '../../src/node/transport/udp';
 import { HEADER_BYTES, MAX_DATAGRAM_BYTES, TAG_BYTES } from '../../src/node/transport/wireFormat';
 import { dropReasonSchema } from '../../src/shared/cluster/control/toLab';
+import { folderForTest } from '../folders';
 import { CLUSTER_ID, configOf, KEY, NodeProcess } from './nodeProcess';
-import { NODE_ENTRY, scratchFolder } from './support';
+import { NODE_ENTRY } from './support';
 
 /** Every single flipped bit and every truncation is sent once. Only the other kinds are drawn. */
 const RANDOM_DATAGRAMS = 150_000;
@@ -92,8 +93,8 @@ function* damaged(): Generator<Buffer> {
 }
 
 it('a flood of hostile datagrams leaves a running node alive and its state unchanged', async () => {
-  const folder = await scratchFolder();
-  const walPath = join(folder.path, 'node.wal');
+  const folder = folderForTest();
+  const walPath = join(folder, 'node.wal');
   const node = new NodeProcess(NODE_ENTRY);
   const sockets: UdpSocket[] = [];
   try {
@@ -158,6 +159,5 @@ it('a flood of hostile datagrams leaves a running node alive and its state uncha
   } finally {
     await node.kill();
     await Promise.all(sockets.map((socket) => socket.close()));
-    await folder.remove();
   }
 });

@@ -2,12 +2,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import { runOnLiveCluster } from '../../src/lab/processes/runOnLiveCluster';
 import { RunRecorder } from '../../src/lab/runs/recorder';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
-import { scratchFolder, startCluster, until } from './support';
+import { folderForTest } from '../folders';
+import { startCluster, until } from './support';
 
 it('five processes commit through a partition, and a measurement of them ends in a CSV', async () => {
   const { cluster } = await startCluster({ nodes: 5 });
@@ -28,10 +29,9 @@ it('five processes commit through a partition, and a measurement of them ends in
     nodes().every(({ commitIndex }) => commitIndex >= committed),
   );
 
-  const runs = await scratchFolder();
-  onTestFinished(runs.remove);
+  const runs = folderForTest();
   const experiment = experimentSchema.parse({ trials: 3, cluster: cluster.tuning.settings });
-  const recorder = await RunRecorder.create(runs.path, experiment, { version: '0.0.0' });
+  const recorder = await RunRecorder.create(runs, experiment, { version: '0.0.0' });
   const { signal } = new AbortController();
   const summary = await runOnLiveCluster(cluster, experiment, {
     recorder,
@@ -40,7 +40,7 @@ it('five processes commit through a partition, and a measurement of them ends in
   });
   expect(summary).toMatchObject({ trials: 3, capped: 0 });
 
-  const csv = await readFile(join(runs.path, recorder.runId, 'trials.csv'), 'utf8');
+  const csv = await readFile(join(runs, recorder.runId, 'trials.csv'), 'utf8');
   const rows = parse<Record<string, string>>(csv, { columns: true });
   expect(rows).toMatchObject(
     Array(3).fill({ nodes: '5', alive: '4', crash_mode: 'kill', outcome: 'recovered' }),

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { Cluster } from '../../src/lab/cluster/cluster';
 import { etcd } from '../../src/lab/systems/etcd';
@@ -9,7 +9,8 @@ import { systemSpawner } from '../../src/lab/systems/systemSpawner';
 import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
 import type { StartedCluster } from '../../src/service/cluster/liveCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { scratchFolder, until } from './support';
+import { folderForTest } from '../folders';
+import { until } from './support';
 import { needs } from '../needs';
 
 let started: StartedCluster<Cluster> | null = null;
@@ -73,9 +74,8 @@ it(
 );
 
 it('a member whose port has been taken restarts on another port', needs('etcd'), async () => {
-  const folder = await scratchFolder();
-  onTestFinished(folder.remove);
-  const program = join(folder.path, 'etcd');
+  const folder = folderForTest();
+  const program = join(folder, 'etcd');
   // The first time, it is told to take its port for peers for metrics too.
   const script = `#!/bin/sh
 for word; do case $word in --listen-peer-urls=*) mkdir "$0.once" && taken=--listen-metrics-urls=\${word#*=};; esac; done

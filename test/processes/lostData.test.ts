@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { listRuns } from '../../src/lab/runs/library';
@@ -8,20 +7,20 @@ import { deleteRun, restoreRun } from '../../src/lab/runs/trash';
 import { endedPid, leaveLock } from '../lab/locks';
 import { finishIn, startIn, type Started } from './terminal';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 const SIMULATE = 'measure --engine simulation --trials 200';
 
 let folder: string;
 let started: Started[] = [];
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-lost-'));
+beforeEach(() => {
+  folder = folderForTest();
 });
 afterEach(async () => {
   for (const { child } of started) child.kill('SIGKILL');
   await Promise.all(started.map(({ ended }) => ended));
   started = [];
-  await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
 function start(line: string): Started {

@@ -1,7 +1,5 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { folderForTest } from '../folders';
 import { startRedis } from '../redisServer';
 import { startIn } from './terminal';
 import { needs } from '../needs';
@@ -14,7 +12,7 @@ it.for([
   'a signal stops a worker and its sweep cleanly if Redis is %s and the worker %s',
   needs('POSIX', 'redis-server'),
   async ([fault, state]) => {
-    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-lost-queue-'));
+    const folder = folderForTest();
     const redis = await startRedis();
     const worker = startIn(folder, 'worker', redis.address, '--threads', '1');
     const long = ['--engine', 'simulation', '--vary', 'latency=1,2', '--trials', '1000000'];
@@ -22,7 +20,6 @@ it.for([
     onTestFinished(async () => {
       for (const command of [worker, sweep]) command?.child.kill('SIGKILL');
       await Promise.all([redis.stop(), worker.ended, sweep?.ended]);
-      await rm(folder, { recursive: true });
     });
     await expect.poll(worker.out).toContain(sweep === null ? 'Waiting for sweeps' : 'Working on');
 

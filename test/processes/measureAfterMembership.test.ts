@@ -18,15 +18,15 @@ import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../src/shared/experiment/exper
 import { settingsOf } from '../../src/shared/experiment/liveSettings';
 import { ownAmong, ownConditionsOf } from '../../src/shared/experiment/ownConditions';
 import { participants } from '../../src/shared/experiment/participants';
-import { spawner, scratchFolder, until } from './support';
+import { folderForTest } from '../folders';
+import { spawner, until } from './support';
 import { ManualElections } from '../../src/service/cluster/manualElections';
 
 const stateOf = (cluster: Cluster) => [cluster.snapshot().settings, ownConditionsOf(cluster.snapshot())];
 const stateIn = (experiment: Experiment) => [settingsOf(experiment), ownAmong(experiment.conditions)];
 
 async function startLab(settings: Partial<ClusterSettings> = {}) {
-  const { path: runsFolder, remove } = await scratchFolder();
-  onTestFinished(remove);
+  const runsFolder = folderForTest();
   const backend = labBackend({
     host: 'browser',
     spawner,

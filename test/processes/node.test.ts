@@ -5,21 +5,21 @@ import { decodeResult } from '../../src/node/kv/result';
 import { encodeCommand } from '../../src/node/kv/command';
 import type { NodeConfig } from '../../src/shared/cluster/control/toNode';
 import { monotonicMs } from '../../src/shared/basics/time';
+import { folderForTest } from '../folders';
 import { configOf, NodeProcess } from './nodeProcess';
-import { NODE_ENTRY, scratchFolder } from './support';
+import { NODE_ENTRY } from './support';
 import { needs } from '../needs';
 
-let folder: { path: string; remove: () => Promise<void> };
+let folder: string;
 let walPath: string;
 const nodes: NodeProcess[] = [];
 
-beforeEach(async () => {
-  folder = await scratchFolder();
-  walPath = join(folder.path, 'node.wal');
+beforeEach(() => {
+  folder = folderForTest();
+  walPath = join(folder, 'node.wal');
 });
 afterEach(async () => {
   await Promise.all(nodes.splice(0).map((node) => node.kill()));
-  await folder.remove();
 });
 
 function forkNode(): NodeProcess {

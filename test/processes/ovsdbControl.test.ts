@@ -6,13 +6,12 @@ import { Cluster } from '../../src/lab/cluster/cluster';
 import { ovsdb } from '../../src/lab/systems/ovsdb';
 import { systemSpawner } from '../../src/lab/systems/systemSpawner';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { scratchFolder } from './support';
+import { folderForTest } from '../folders';
 import { needs } from '../needs';
 
 async function startIn(subfolder: string): Promise<Cluster> {
-  const folder = await scratchFolder();
-  onTestFinished(folder.remove);
-  const dataFolder = join(folder.path, subfolder);
+  const folder = folderForTest();
+  const dataFolder = join(folder, subfolder);
   await mkdir(dataFolder, { recursive: true });
   const spawner = await systemSpawner('ovsdb');
   const cluster = await Cluster.start({ settings: usualSettings('ovsdb'), spawner, dataFolder, seed: 1 });

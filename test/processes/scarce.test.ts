@@ -2,26 +2,21 @@ import { execFile } from 'node:child_process';
 import { mkdtemp, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { folderForSuite } from '../folders';
 import { bundle } from './bundle';
-import { scratchFolder } from './support';
 import { needs } from '../needs';
 
-let folder: Awaited<ReturnType<typeof scratchFolder>>;
+const folder = folderForSuite();
 let program: string;
 
 beforeAll(async () => {
-  folder = await scratchFolder();
-  program = await bundle('test/processes/scarceLab.ts', folder.path);
-});
-
-afterAll(async () => {
-  await folder.remove();
+  program = await bundle('test/processes/scarceLab.ts', folder);
 });
 
 /** What the lab says of it, in a shell with such a limit. */
 async function under(limit: string, what: string): Promise<{ said: string; left: string[] }> {
-  const path = await mkdtemp(join(folder.path, `${what}-`));
+  const path = await mkdtemp(join(folder, `${what}-`));
   const words = ['-c', `ulimit ${limit} && exec "$@"`, 'sh', process.execPath, program, what, path];
   const { stdout } = await promisify(execFile)('sh', words);
   return { said: stdout, left: await readdir(path) };

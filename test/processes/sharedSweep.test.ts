@@ -1,5 +1,4 @@
-import { mkdtemp, rename, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { connectQueue } from '../../src/tools/workers/connection';
@@ -17,6 +16,7 @@ import { eventually } from '../eventually';
 import { startRedis, type RedisServer } from '../redisServer';
 import { needs } from '../needs';
 import { bytesOf } from '../lab/sweep/bytesOf';
+import { folderForTest } from '../folders';
 
 let redis: RedisServer;
 let folder: string;
@@ -29,13 +29,12 @@ beforeAll(async () => {
 afterAll(async () => {
   await redis.stop();
 });
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-shared-'));
+beforeEach(() => {
+  folder = folderForTest();
 });
 afterEach(async () => {
   await Promise.all(ends.map((end) => end()));
   ends = [];
-  await rm(folder, { recursive: true });
 });
 
 const NO_NODES: Spawner = {

@@ -1,11 +1,12 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Cluster } from '../../src/lab/cluster/cluster';
 import { runSideBySide } from '../../src/lab/processes/runSideBySide';
 import { loadTrials } from '../../src/lab/runs/library';
 import { RunRecorder } from '../../src/lab/runs/recorder';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
-import { scratchFolder, spawner } from './support';
+import { folderForTest } from '../folders';
+import { spawner } from './support';
 
 const MAXIMA = [450, 600];
 
@@ -15,8 +16,7 @@ const MAXIMA = [450, 600];
  * @param more the further trials that each range needs once all clusters have stopped
  */
 async function runUntil(least: number, method, more = 0) {
-  const { path, remove } = await scratchFolder();
-  onTestFinished(remove);
+  const path = folderForTest();
   const arrived: number[] = [];
   const runs = await Promise.all(
     MAXIMA.map(async (electionTimeoutMaxMs, seed) => {

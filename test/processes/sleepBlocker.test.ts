@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { JobQueue, type Job } from '../../src/service/jobs/jobQueue';
 import { holderCommands, systemSleepBlocker } from '../../src/service/jobs/sleepBlocker';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 describe('the job queue', () => {
   let told: string[];
@@ -65,10 +65,9 @@ describe('the job queue', () => {
 
 describe('the system sleep blocker', () => {
   let folder: string;
-  beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'raft-lab-awake-'));
+  beforeEach(() => {
+    folder = folderForTest();
   });
-  afterEach(() => rm(folder, { recursive: true, maxRetries: 3 }));
 
   function isRunning(pid: number): boolean {
     try {

@@ -10,7 +10,8 @@ import { membersFor, systemSpawner } from '../../src/lab/systems/systemSpawner';
 import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { scratchFolder, until } from './support';
+import { folderForTest } from '../folders';
+import { until } from './support';
 import { needs } from '../needs';
 
 const OWN_NODES = childSpawner('unused');
@@ -47,13 +48,12 @@ describe('a slow disk for etcd', needs('etcd', 'Linux'), () => {
   });
 
   async function measure(text: string) {
-    const folder = await scratchFolder();
-    onTestFinished(folder.remove);
+    const folder = folderForTest();
     const experiment = parseExperiment(`{ system: etcd, trials: 1, concurrency: 1, ${text} }`, 'slow.yaml');
     return runOnNewClusters({
       experiment,
       ...(await membersFor(experiment, OWN_NODES)),
-      runsFolder: folder.path,
+      runsFolder: folder,
       version: '0.0.0',
       signal: new AbortController().signal,
       onProgress: () => undefined,

@@ -1,7 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 import { Cluster, type ClusterOptions } from '../../src/lab/cluster/cluster';
@@ -9,6 +6,7 @@ import { perform } from '../../src/lab/faults/actions';
 import { childSpawner } from '../../src/lab/spawn/childSpawner';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
+import { folderForTest } from '../folders';
 
 /** A node's program and the simulation thread's, from the build that `npm test` makes first. */
 export const NODE_ENTRY = fileURLToPath(new URL('../../out/main/node.cjs', import.meta.url));
@@ -16,19 +14,6 @@ export const WORKER_ENTRY = fileURLToPath(new URL('../../out/main/worker.js', im
 
 /** Forks real nodes. */
 export const spawner = childSpawner(NODE_ENTRY);
-
-/** An empty folder, and its removal. */
-export async function scratchFolder(): Promise<{ path: string; remove: () => Promise<void> }> {
-  const path = await mkdtemp(join(tmpdir(), 'raft-lab-test-'));
-  return { path, remove: () => rm(path, { recursive: true, force: true }) };
-}
-
-/** An empty folder that is removed when the test ends. */
-export async function folderForTest(): Promise<string> {
-  const { path, remove } = await scratchFolder();
-  onTestFinished(remove);
-  return path;
-}
 
 /** What has not come by then does not come, ms: longer than the busiest machine takes. */
 const PATIENCE_MS = 60_000;
@@ -64,7 +49,7 @@ export async function startCluster(
   settings: Partial<ClusterSettings> = {},
   options: Pick<ClusterOptions, 'timersHeld'> = {},
 ): Promise<TestCluster> {
-  const dataFolder = await folderForTest();
+  const dataFolder = folderForTest();
   const cluster = await Cluster.start({
     settings: { ...DEFAULT_SETTINGS, ...CALM, ...settings },
     spawner,

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import type { Command } from '../../src/node/kv/command';
 import type { Result } from '../../src/node/kv/result';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
@@ -17,7 +17,7 @@ import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { timingOf, type ClusterSettings } from '../../src/shared/cluster/settings';
 import type { MeasuredSystem } from '../../src/shared/cluster/wantedCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { scratchFolder } from './support';
+import { folderForTest } from '../folders';
 import { needs } from '../needs';
 
 /** With short timeouts, and the least time in which their followers can miss a leader, ms. */
@@ -27,12 +27,9 @@ const MEASURED = [
   { system: 'ovsdb', adapter: ovsdb, keys: { electionTimeoutMinMs: 600 }, leastMs: 400 },
 ] as const;
 
-let folder: { path: string; remove: () => Promise<void> };
-beforeEach(async () => {
-  folder = await scratchFolder();
-});
-afterEach(async () => {
-  await folder.remove();
+let folder: string;
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 async function measure(system: MeasuredSystem, trials: number, keys: Partial<ClusterSettings> = {}) {
@@ -42,7 +39,7 @@ async function measure(system: MeasuredSystem, trials: number, keys: Partial<Clu
     experiment: experimentSchema.parse({ system, cluster, trials, concurrency: 1 }),
     spawner,
     systemVersion: spawner.version,
-    runsFolder: folder.path,
+    runsFolder: folder,
     version: '0.0.0',
     signal: new AbortController().signal,
     onProgress: () => undefined,
@@ -51,7 +48,7 @@ async function measure(system: MeasuredSystem, trials: number, keys: Partial<Clu
 
 it('NATS elects a new metadata leader when the current one is killed', needs('NATS'), async () => {
   const { runFolder } = await measure('nats', 1);
-  const [trial] = await loadTrials(folder.path, basename(runFolder!));
+  const [trial] = await loadTrials(folder, basename(runFolder!));
   expect(trial?.outcome).toBe('recovered');
   expect(trial!.newLeader).not.toBe(trial!.oldLeader);
   expect(trial!.newTerm).toBeGreaterThan(trial!.oldTerm);
@@ -66,7 +63,7 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
       // Among the clients' commands are some that read, and hear what it holds.
       expect(summary.safety?.violations).toEqual([]);
       expect(summary.safety?.checked.linearizability).toBeGreaterThan(0);
-      const trials = await loadTrials(folder.path, basename(summary.runFolder!));
+      const trials = await loadTrials(folder, basename(summary.runFolder!));
       expect(trials).toHaveLength(3);
       const terms: Record<string, string>[] = parse(await readFile(join(summary.runFolder!, 'terms.csv')), {
         columns: true,
@@ -96,7 +93,7 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
         id: 1,
         servers: [1],
         timing: timingOf({ ...usualSettings(system), ...keys }),
-        folder: folder.path,
+        folder,
         clientPort: await freePort(),
         peerPort,
         addresses: new Map([[1, peerPort]]),
@@ -145,6 +142,6 @@ it('a missing or wrong executable is rejected with instructions for getting the 
   await expect(findProgram({ ...etcd, program: 'no-such-etcd' })).rejects.toThrow(
     /^no-such-etcd was not found on the PATH: install it .* or specify its path with --binary\.$/,
   );
-  await expect(findProgram(etcd, join(folder.path, 'etcd'))).rejects.toThrow('There is no program');
+  await expect(findProgram(etcd, join(folder, 'etcd'))).rejects.toThrow('There is no program');
   await expect(findProgram(etcd, process.execPath)).rejects.toThrow('is not etcd');
 });

@@ -1,22 +1,15 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { isAlive, scratchFolder, until } from './support';
+import { describe, expect, it } from 'vitest';
+import { folderForSuite } from '../folders';
+import { isAlive, until } from './support';
 import { finishIn, startIn, startWith } from './terminal';
 import { needs } from '../needs';
 
-let folder: Awaited<ReturnType<typeof scratchFolder>>;
+const folder = folderForSuite();
 
-beforeAll(async () => {
-  folder = await scratchFolder();
-});
-
-afterAll(async () => {
-  await folder.remove();
-});
-
-const start = (...words: string[]) => startIn(folder.path, ...words);
-const finish = (...words: string[]) => finishIn(folder.path, ...words);
+const start = (...words: string[]) => startIn(folder, ...words);
+const finish = (...words: string[]) => finishIn(folder, ...words);
 
 describe('an invalid argument', () => {
   it.each([
@@ -36,14 +29,14 @@ describe('an invalid argument', () => {
   });
 
   it('such as an unwritable output folder gives exit code 2', async () => {
-    await writeFile(join(folder.path, 'a-file'), '');
+    await writeFile(join(folder, 'a-file'), '');
     const { code, out, err } = await finish('measure', '--trials', '1', '--out', 'a-file/results');
     expect([code, out]).toEqual([2, '']);
     expect(err).toMatch(/^Results cannot be written to \S+a-file[\\/]results .*choose a writable folder/);
   });
 
   it('in an experiment file is reported with its line number', async () => {
-    await writeFile(join(folder.path, 'wrong.yaml'), 'trials: 3\ncluster:\n  nodes: 99\n');
+    await writeFile(join(folder, 'wrong.yaml'), 'trials: 3\ncluster:\n  nodes: 99\n');
     const { code, err } = await finish('run', 'wrong.yaml');
     expect(code).toBe(2);
     expect(err).toMatch(/^wrong\.yaml:3:10: cluster\.nodes: /);
@@ -101,7 +94,7 @@ describe('measure', () => {
 
   it('runs the experiment defined in a file', async () => {
     await writeFile(
-      join(folder.path, 'short.yaml'),
+      join(folder, 'short.yaml'),
       'name: short\ntrials: 2\nconcurrency: 1\ncluster:\n  nodes: 3\n  durability: memory\n' +
         '  electionTimeoutMinMs: 50\n  electionTimeoutMaxMs: 100\n',
     );
@@ -118,9 +111,9 @@ describe('measure', () => {
       ),
     );
     const rows = async () => {
-      const [run] = await readdir(join(folder.path, 'stopped')).catch(() => []);
+      const [run] = await readdir(join(folder, 'stopped')).catch(() => []);
       if (run === undefined) return 0;
-      const text = await readFile(join(folder.path, 'stopped', run, 'trials.csv'), 'utf8').catch(() => '');
+      const text = await readFile(join(folder, 'stopped', run, 'trials.csv'), 'utf8').catch(() => '');
       return text.split('\n').length - 2;
     };
     await expect.poll(rows).toBeGreaterThan(1);
@@ -139,7 +132,7 @@ describe('measure', () => {
       const flags = '--engine simulation --vary latency=1,2 --trials 1000000 --concurrency 1 --out';
       const lab = start('sweep', ...flags.split(' '), 'my sweeps');
       await expect
-        .poll(() => readdir(join(folder.path, 'my sweeps'), { recursive: true }))
+        .poll(() => readdir(join(folder, 'my sweeps'), { recursive: true }))
         .toContainEqual(expect.stringMatching(/trials\.csv$/));
       lab.child.kill('SIGINT');
       await lab.ended;
@@ -195,7 +188,7 @@ describe('up', () => {
     const typed = ['set x 5', 'kill', 'via B get x', 'get x', 'delete x', 'fly', 'logs', 'exit'];
     const lab = startWith(
       typed.join('\n'),
-      folder.path,
+      folder,
       ...'up --nodes 3 --election-timeout 500-1000 --heartbeat 75'.split(' '),
     );
     expect(await lab.ended).toEqual({ code: 0, signal: null });
@@ -217,7 +210,7 @@ describe('up', () => {
 
 describe('serve', () => {
   it('prints its address and ends with Ctrl+C', needs('POSIX'), async () => {
-    await mkdir(join(folder.path, 'served'), { recursive: true });
+    await mkdir(join(folder, 'served'), { recursive: true });
     const lab = start('serve');
     await until('the address', () => /http:\/\/127\.0\.0\.1:\d+\/\?token=\S+/.test(lab.out()));
     const url = /http:\/\/\S+/.exec(lab.out())![0];

@@ -1,22 +1,18 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { folderForSuite } from '../folders';
 import { needs } from '../needs';
 
 const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url));
-let folder: string;
+const folder = folderForSuite();
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'raft-lab-completion-'));
   writeFileSync(join(folder, 'raft-lab'), `#!/bin/sh\nexec "${process.execPath}" "${CLI}" "$@"\n`, {
     mode: 0o755,
   });
-});
-afterAll(() => {
-  rmSync(folder, { recursive: true });
 });
 
 function run(command: string, ...words: string[]): { status: number | null; stdout: string; stderr: string } {

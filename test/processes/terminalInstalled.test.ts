@@ -3,51 +3,45 @@ import { once } from 'node:events';
 import { cp, mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import lock from '../../package-lock.json';
 import manifest from '../../package.json';
 import { builtFrom } from '../../scripts/lib/commit.mjs';
+import { folderForSuite } from '../folders';
 import { mockRegistry } from './mockRegistry';
-import { scratchFolder } from './support';
 import { needs } from '../needs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-let folder: Awaited<ReturnType<typeof scratchFolder>>;
+const folder = folderForSuite();
 
 function npm(cwd: string, ...words: string[]): { status: number | null; stdout: string; stderr: string } {
   return spawnSync('npm', words, { cwd, encoding: 'utf8', shell: process.platform === 'win32' });
 }
 
 function installedLab(...words: string[]): { status: number | null; stdout: string; stderr: string } {
-  const lab = join(folder.path, 'node_modules/raft-lab/scripts/lab.mjs');
-  return spawnSync(process.execPath, [lab, ...words], { cwd: folder.path, encoding: 'utf8' });
+  const lab = join(folder, 'node_modules/raft-lab/scripts/lab.mjs');
+  return spawnSync(process.execPath, [lab, ...words], { cwd: folder, encoding: 'utf8' });
 }
 
-const isNpm12 = () => Number.parseInt(npm(folder.path, '--version').stdout, 10) >= 12;
-
-beforeAll(async () => {
-  folder = await scratchFolder();
-});
-
-afterAll(() => folder.remove());
+const isNpm12 = () => Number.parseInt(npm(folder, '--version').stdout, 10) >= 12;
 
 describe('a packed raft-lab', () => {
   it('installs without a registry, and without a warning', async () => {
-    const packed = npm(ROOT, 'pack', '--pack-destination', folder.path);
+    const packed = npm(ROOT, 'pack', '--pack-destination', folder);
     expect(packed.status, packed.stderr).toBe(0);
-    const [file = ''] = await readdir(folder.path);
+    const [file = ''] = await readdir(folder);
     // Without a manifest here, npm would install into any project above the temporary folder.
-    await writeFile(join(folder.path, 'package.json'), '{}');
-    const installed = npm(folder.path, 'install', '--offline', `./${file}`);
+    await writeFile(join(folder, 'package.json'), '{}');
+    const installed = npm(folder, 'install', '--offline', `./${file}`);
     // Some versions of npm also warn about the machine's own .npmrc.
     expect(installed.stderr.replace(/^npm warn Unknown (env|user|global) config .*\n/gm, '')).toBe('');
     expect(installed.status).toBe(0);
-    const packages = await readdir(join(folder.path, 'node_modules'));
+    const packages = await readdir(join(folder, 'node_modules'));
     expect(packages.filter((name) => !name.startsWith('.'))).toEqual(['raft-lab']);
   });
 
   it('includes its man page and completions, and reports what it was built from', async () => {
-    const share = join(folder.path, 'node_modules/raft-lab/out/share');
+    const share = join(folder, 'node_modules/raft-lab/out/share');
     const manual = await readFile(join(share, 'raft-lab.1'), 'utf8');
     expect(manual).toMatch(/^\.TH RAFT-LAB 1 /);
     expect(manual).toContain('.SS "measure"\n');
@@ -58,9 +52,9 @@ describe('a packed raft-lab', () => {
   });
 
   it('is on the PATH and has a man page after a global install', needs('POSIX'), async () => {
-    const [file = ''] = (await readdir(folder.path)).filter((name) => name.endsWith('.tgz'));
-    const prefix = join(folder.path, 'prefix');
-    const { status, stderr } = npm(folder.path, 'install', '--global', '--prefix', prefix, '--offline', file);
+    const [file = ''] = (await readdir(folder)).filter((name) => name.endsWith('.tgz'));
+    const prefix = join(folder, 'prefix');
+    const { status, stderr } = npm(folder, 'install', '--global', '--prefix', prefix, '--offline', file);
     expect(status, stderr).toBe(0);
     expect(await readdir(join(prefix, 'bin'))).toEqual(['raft-lab']);
     // npm 12 leaves man pages in the package.
@@ -96,14 +90,14 @@ describe('raft-lab app in that package', needs('Linux'), () => {
   beforeEach(async () => {
     const electron = { name: 'electron', version, engines };
     registry = await mockRegistry(electron, { 'install.js': INSTALLER });
-    home = await mkdtemp(join(folder.path, 'home-'));
+    home = await mkdtemp(join(folder, 'home-'));
     await writeFile(join(home, 'xdg-open'), '#!/bin/sh\necho "$1" > "$HOME/opened"', { mode: 0o755 });
   });
 
   /** Runs the command until it exits, or has served the window's page. */
   async function app(variables: NodeJS.ProcessEnv = {}, ...flags: string[]) {
     const env = { PATH: `${home}:${process.env['PATH']!}`, HOME: home, DISPLAY: 'mock', ...variables };
-    const child = spawn(join(folder.path, 'node_modules/.bin/raft-lab'), ['app', ...flags], {
+    const child = spawn(join(folder, 'node_modules/.bin/raft-lab'), ['app', ...flags], {
       cwd: home,
       env: { ...env, npm_config_registry: registry.url, npm_config_engine_strict: 'true' },
     });
@@ -164,7 +158,7 @@ describe('raft-lab app in that package', needs('Linux'), () => {
 
 it('raft-lab has its man page when installed from a git URL', needs('POSIX'), async () => {
   // The repository has the build in place of the sources, whose build would need a registry.
-  const repository = join(folder.path, 'repository');
+  const repository = join(folder, 'repository');
   const filter = (path: string) => !/\.(map|cache)\b/.test(path);
   for (const name of ['scripts', 'out/main'])
     await cp(join(ROOT, name), join(repository, name), { recursive: true, filter });
@@ -173,10 +167,10 @@ it('raft-lab has its man page when installed from a git URL', needs('POSIX'), as
   const commit = '-c user.name=test -c user.email=test@example.org commit --no-gpg-sign -m all';
   for (const line of ['init', 'add --force .', commit])
     execFileSync('git', line.split(' '), { cwd: repository, stdio: 'pipe' });
-  const prefix = join(folder.path, 'from-git');
+  const prefix = join(folder, 'from-git');
   const url = `git+${pathToFileURL(repository).href}`;
   const allowed = isNpm12() ? ['--allow-git=all'] : [];
-  const { status, stderr } = npm(folder.path, 'install', ...allowed, '--prefix', prefix, '--offline', url);
+  const { status, stderr } = npm(folder, 'install', ...allowed, '--prefix', prefix, '--offline', url);
   expect(status, stderr).toBe(0);
   expect(await readFile(join(prefix, 'node_modules/raft-lab', ...manifest.man), 'utf8')).toContain(
     '.SS "app"\n',

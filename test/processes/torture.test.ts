@@ -1,16 +1,16 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
+import { folderForTest } from '../folders';
 import { measuredOrdeal } from '../torture/measuredOrdeal';
 import { randomExperiment } from '../torture/randomExperiment';
 import { realOrdeal } from '../torture/realOrdeal';
-import { CALM, spawner, scratchFolder } from './support';
+import { CALM, spawner } from './support';
 
 async function optionsFor(experiment) {
-  const folder = await scratchFolder();
-  onTestFinished(folder.remove);
-  return { spawner, dataFolder: folder.path, experiment };
+  const folder = folderForTest();
+  return { spawner, dataFolder: folder, experiment };
 }
 
 it('real nodes lose no acknowledged write under random process and link faults', async () => {

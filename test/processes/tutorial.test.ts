@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { preferredRange } from '../../src/shared/results/rangeRule';
-import { scratchFolder } from './support';
+import { folderForSuite } from '../folders';
 import { startWith } from './terminal';
 
 interface Step {
@@ -39,23 +39,21 @@ function labelOf(line: string): string | undefined {
   return label?.split(',')[0];
 }
 
-let folder: Awaited<ReturnType<typeof scratchFolder>>;
+const folder = folderForSuite();
 
-beforeAll(async () => {
-  folder = await scratchFolder();
+beforeAll(() => {
   for (const [pair, ms] of Object.entries({ 'oslo-riga': 25, 'oslo-rome': 45, 'riga-rome': 51 })) {
     const replies = Array.from(
       { length: 50 },
       (_, i) => `64 bytes from 192.0.2.7: icmp_seq=${i + 1} ttl=54 time=${ms - 2 + (i % 5)} ms\n`,
     );
-    writeFileSync(join(folder.path, `${pair}.txt`), replies.join(''));
+    writeFileSync(join(folder, `${pair}.txt`), replies.join(''));
   }
-  vi.stubEnv('RAFT_LAB_RUNS', join(folder.path, 'runs'));
+  vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
 });
 
-afterAll(async () => {
+afterAll(() => {
   vi.unstubAllEnvs();
-  await folder.remove();
 });
 
 /** What a shell makes of `parent/*ending`, or of a word in single quotes. */
@@ -63,7 +61,7 @@ function expand(word: string): string[] {
   if (/^'.*'$/.test(word)) return [word.slice(1, -1)];
   const [parent = '', ending] = word.split('/*');
   if (ending === undefined) return [word];
-  return readdirSync(join(folder.path, parent))
+  return readdirSync(join(folder, parent))
     .filter((name) => name.endsWith(ending))
     .map((name) => join(parent, name));
 }
@@ -79,7 +77,7 @@ it.each(steps)(
   'raft-lab $command succeeds and prints the labels shown',
   async ({ command, typed, shown }) => {
     const input = typed.length === 0 ? null : `${typed.join('\n')}\n`;
-    const { ended, out, err } = startWith(input, folder.path, ...command.split(' ').flatMap(expand));
+    const { ended, out, err } = startWith(input, folder, ...command.split(' ').flatMap(expand));
     const { code } = await ended;
     expect(code, err()).toBe(0);
     const labels = shown.flatMap((line) => labelOf(line) ?? []);
@@ -92,7 +90,7 @@ it.each(steps)(
 
 it('the tutorial’s sweep finds the range that the page names', () => {
   const [sweep = ''] = expand('sweeps/*-election-timeout');
-  const [header = [], ...cells] = readFileSync(join(folder.path, sweep, 'cells.csv'), 'utf8')
+  const [header = [], ...cells] = readFileSync(join(folder, sweep, 'cells.csv'), 'utf8')
     .trim()
     .split('\r\n')
     .map((row) => row.split(','));
@@ -108,10 +106,10 @@ it('the tutorial’s sweep finds the range that the page names', () => {
 });
 
 it('the guide to your own cluster ends with a table in which the preferred node wins', () => {
-  expect(readFileSync(join(folder.path, 'ranges.csv'), 'utf8')).toMatch(/,A=150-250,"?A=(1|0\.9\d*) /);
+  expect(readFileSync(join(folder, 'ranges.csv'), 'utf8')).toMatch(/,A=150-250,"?A=(1|0\.9\d*) /);
 });
 
 it('the exports named in the tutorial exist', () => {
-  expect(readdirSync(folder.path)).toEqual(expect.arrayContaining(['comparison.html', 'ranges.html']));
-  expect(readdirSync(join(folder.path, ...expand('runs/*-wide')))).toContain('trials.csv');
+  expect(readdirSync(folder)).toEqual(expect.arrayContaining(['comparison.html', 'ranges.html']));
+  expect(readdirSync(join(folder, ...expand('runs/*-wide')))).toContain('trials.csv');
 });

@@ -6,8 +6,9 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { freePort } from '../../src/lab/systems/freePort';
 import { HttpConnection } from '../../src/tools/watch/httpConnection';
 import type { Watched } from '../../src/tools/watch/watchEtcd';
+import { folderForTest } from '../folders';
 import { etcdMembers, makeCertificate, type EtcdMember } from './etcdMembers';
-import { scratchFolder, until } from './support';
+import { until } from './support';
 import { startIn, type Started } from './terminal';
 import { needs } from '../needs';
 
@@ -17,11 +18,9 @@ const PATIENT = '--dial-timeout 60s --command-timeout 60s';
 
 let folder: string;
 
-beforeEach(async () => {
+beforeEach(() => {
   for (const name of Object.keys(process.env)) if (name.startsWith('ETCDCTL_')) vi.stubEnv(name, '');
-  const scratch = await scratchFolder();
-  folder = scratch.path;
-  onTestFinished(scratch.remove);
+  folder = folderForTest();
 });
 afterEach(() => vi.unstubAllEnvs());
 

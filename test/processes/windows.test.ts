@@ -6,25 +6,25 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import { setTimerResolution, timerResolution } from '../../src/node/timerResolution';
 import { toLabSchema } from '../../src/shared/cluster/control/toLab';
-import { NODE_ENTRY, scratchFolder, startCluster, until } from './support';
+import { folderForTest } from '../folders';
+import { NODE_ENTRY, startCluster, until } from './support';
 import { finishIn } from './terminal';
 
 const ROOT = join(import.meta.dirname, '../..');
 const SCENARIOS = join(ROOT, 'scenarios');
 const IMITATION = new URL('imitateWindows.mjs', import.meta.url);
 
-let folder: Awaited<ReturnType<typeof scratchFolder>>;
+let folder: string;
 const ownResolution = timerResolution();
 
-beforeEach(async () => {
-  folder = await scratchFolder();
+beforeEach(() => {
+  folder = folderForTest();
   if (process.platform !== 'win32') vi.stubEnv('NODE_OPTIONS', `--import ${IMITATION.href}`);
 });
 
-afterEach(async () => {
+afterEach(() => {
   vi.unstubAllEnvs();
   setTimerResolution(ownResolution);
-  await folder.remove();
 });
 
 describe('with the behavior of Windows', () => {
@@ -58,7 +58,7 @@ describe('with the behavior of Windows', () => {
 
   // scenario.test.ts runs every scenario. These two depend on timers, signals and files.
   it.each(['random-timeouts.yaml', 'vote-survives-restart.yaml'])('scenario %s holds', async (file) => {
-    const { code, out } = await finishIn(folder.path, 'scenario', join(SCENARIOS, file));
+    const { code, out } = await finishIn(folder, 'scenario', join(SCENARIOS, file));
     expect(out).toMatch(/(\d+) of \1 steps went as expected/);
     expect(code).toBe(0);
   });
@@ -68,11 +68,11 @@ describe('with the behavior of Windows', () => {
     ['--crash', 'pause'],
     ['--kind', 'leader-pause'],
   ])('measure %s %s stores its trials, and removes the logs of its nodes', async (...flags) => {
-    const { code, out, err } = await finishIn(folder.path, 'measure', '--trials', '3', '--json', ...flags);
+    const { code, out, err } = await finishIn(folder, 'measure', '--trials', '3', '--json', ...flags);
     expect(code, err).toBe(0);
     expect(JSON.parse(out)).toMatchObject({ trials: 3 });
-    const [run] = readdirSync(join(folder.path, 'runs'));
-    expect(existsSync(join(folder.path, 'runs', run!, 'summary.json'))).toBe(true);
-    expect(existsSync(join(folder.path, 'runs', run!, 'nodes'))).toBe(false);
+    const [run] = readdirSync(join(folder, 'runs'));
+    expect(existsSync(join(folder, 'runs', run!, 'summary.json'))).toBe(true);
+    expect(existsSync(join(folder, 'runs', run!, 'nodes'))).toBe(false);
   });
 });

@@ -6,8 +6,9 @@ import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS } from '../../src/shared/cluster/setti
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import type { FaultAction, FaultSchedule } from '../../src/shared/experiment/faultSchedule';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
+import { folderForTest } from '../folders';
 import { trialsOf } from '../lab/simulation/experiments';
-import { spawner, scratchFolder } from '../processes/support';
+import { spawner } from '../processes/support';
 
 /** Runs one fault schedule as trials on both engines, and compares outcomes, not times. */
 
@@ -54,23 +55,19 @@ export async function onBothEngines({ nodes, timeline, conditions, trials = 1 }:
       ...conditions,
     },
   };
-  const folder = await scratchFolder();
-  try {
-    const { runFolder } = await runOnNewClusters({
-      experiment: experimentSchema.parse(given),
-      spawner,
-      runsFolder: folder.path,
-      version: '0.0.0',
-      signal: new AbortController().signal,
-      onProgress: () => undefined,
-    });
-    return {
-      real: (await loadTrials(folder.path, basename(runFolder!))).map(outcomeOf),
-      simulated: trialsOf(experimentSchema.parse({ ...given, engine: 'simulation' })).map(outcomeOf),
-    };
-  } finally {
-    await folder.remove();
-  }
+  const folder = folderForTest();
+  const { runFolder } = await runOnNewClusters({
+    experiment: experimentSchema.parse(given),
+    spawner,
+    runsFolder: folder,
+    version: '0.0.0',
+    signal: new AbortController().signal,
+    onProgress: () => undefined,
+  });
+  return {
+    real: (await loadTrials(folder, basename(runFolder!))).map(outcomeOf),
+    simulated: trialsOf(experimentSchema.parse({ ...given, engine: 'simulation' })).map(outcomeOf),
+  };
 }
 
 export const at = (atMs: number, action: FaultAction) => ({ atMs, action });

@@ -1,15 +1,12 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
-import { CALM, spawner, scratchFolder } from '../processes/support';
+import { folderForSuite } from '../folders';
+import { CALM, spawner } from '../processes/support';
 
-let folder: { path: string; remove: () => Promise<void> };
-beforeAll(async () => {
-  folder = await scratchFolder();
-});
-afterAll(() => folder.remove());
+const folder = folderForSuite();
 
 it('a leader with a hung disk keeps its followers through heartbeats, but cannot commit', async () => {
   const trials: TrialRecord[] = [];
@@ -28,7 +25,7 @@ it('a leader with a hung disk keeps its followers through heartbeats, but cannot
       concurrency: 1,
     }),
     spawner,
-    runsFolder: folder.path,
+    runsFolder: folder,
     version: '0.0.0',
     signal: new AbortController().signal,
     onProgress: ({ newTrials }) => trials.push(...newTrials),

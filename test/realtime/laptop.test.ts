@@ -6,13 +6,14 @@ import { parse } from 'csv-parse/sync';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { StampedFact } from '../../src/shared/cluster/facts';
-import { folderForTest, startCluster, until } from '../processes/support';
+import { folderForTest } from '../folders';
+import { startCluster, until } from '../processes/support';
 import { startIn } from '../processes/terminal';
 import { needs } from '../needs';
 
 describe('a machine that sleeps during a measurement', needs('POSIX'), () => {
   it('repeats the trial, reports it, and records no data from the sleep', async () => {
-    const cwd = await folderForTest();
+    const cwd = folderForTest();
     const words = [
       '--kind',
       'steady',

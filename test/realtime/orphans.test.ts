@@ -2,8 +2,9 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
+import { folderForTest } from '../folders';
 import { bundle } from '../processes/bundle';
-import { folderForTest, isAlive, NODE_ENTRY, until } from '../processes/support';
+import { isAlive, NODE_ENTRY, until } from '../processes/support';
 import { startIn } from '../processes/terminal';
 
 const ATTEMPTS = 5;
@@ -25,10 +26,7 @@ async function expectGoneWithinASecond(orphan: () => Promise<readonly number[]>)
 }
 
 it('all nodes, including a paused one, exit within a second of the lab’s SIGKILL', async () => {
-  const [labEntry, dataFolder] = [
-    await bundle('test/realtime/tinyLab.ts', await folderForTest()),
-    await folderForTest(),
-  ];
+  const [labEntry, dataFolder] = [await bundle('test/realtime/tinyLab.ts', folderForTest()), folderForTest()];
   await expectGoneWithinASecond(async () => {
     const lab = fork(labEntry, [NODE_ENTRY, dataFolder], { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
     onTestFinished(() => void lab.kill('SIGKILL'));
@@ -43,7 +41,7 @@ it('all nodes, including a paused one, exit within a second of the lab’s SIGKI
 });
 
 it('up leaves no node behind when it is killed itself', async () => {
-  const cwd = await folderForTest();
+  const cwd = folderForTest();
   await expectGoneWithinASecond(async () => {
     const lab = startIn(cwd, 'up', '--nodes', '3');
     await until('three nodes', () => lab.out().match(/is process \d+/g)?.length === 3);

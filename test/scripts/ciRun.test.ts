@@ -1,11 +1,11 @@
 // @module-tag slow
 import { spawnSync } from 'node:child_process';
-import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 const THIRD_PARTY = [
   'conformance/cases.json',
@@ -42,14 +42,13 @@ describe('.ci/run', needs('POSIX'), () => {
   }
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'raft-lab-ci-'));
+    folder = folderForTest();
     for (const path of ['.ci/run', 'package.json', 'scripts/lib/nodeVersion.cjs'])
       await cp(join(ROOT, path), join(folder, 'clone', path));
     for (const [name, script] of Object.entries(PROGRAMS))
       await write(`bin/${name}`, `#!/bin/sh\n${script}\n`);
     await write('clone/scripts/electronPath.mjs', "console.log('../downloaded');");
   });
-  afterEach(() => rm(folder, { recursive: true }));
 
   it('runs in a lone clone, and names the third-party data as not run', () => {
     const { status, lines } = ciRun();

@@ -2,16 +2,16 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, stat, symlink, writeFile } from 'node:fs/promises';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { fetchElectron } from '../../scripts/lib/electronDownload.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 /** Electron's real installer downloads from a mirror on loopback. Only the unzipping is replaced. */
 const PART = Buffer.alloc(10e6);
@@ -27,7 +27,7 @@ let mirror: Server;
 let printed: string;
 
 beforeEach(async () => {
-  root = await mkdtemp(join(tmpdir(), 'raft-lab-download-'));
+  root = folderForTest();
   const checksums = { 'electron-v45.0.0-linux-x64.zip': createHash('sha256').update(ARCHIVE).digest('hex') };
   for (const [name, text] of Object.entries({
     'electron/package.json': '{ "version": "45.0.0" }',
@@ -63,12 +63,11 @@ beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
 });
 
-afterEach(async () => {
+afterEach(() => {
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
   mirror.close().closeAllConnections();
-  await rm(root, { recursive: true });
 });
 
 async function nextRequest(): Promise<ServerResponse> {

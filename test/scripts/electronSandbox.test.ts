@@ -1,9 +1,9 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { tryElectron } from '../../scripts/lib/openApp.mjs';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 const SANDBOX_ABORT =
   '[7:0101/120000.000000:FATAL:setuid_sandbox_host.cc:166] The SUID sandbox helper binary was found, but is not ' +
@@ -13,18 +13,17 @@ describe('an Electron that aborts at startup', needs('Linux'), () => {
   let folder: string;
   let printed: string;
 
-  beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'raft-lab-abort-'));
+  beforeEach(() => {
+    folder = folderForTest();
     vi.stubEnv('DISPLAY', ':0').stubEnv('ELECTRON_EXEC_PATH', join(folder, 'electron'));
     vi.stubEnv('ELECTRON_RUN_AS_NODE', '1');
     printed = '';
     vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((printed += String(text))));
   });
 
-  afterEach(async () => {
+  afterEach(() => {
     vi.restoreAllMocks();
     vi.unstubAllEnvs();
-    await rm(folder, { recursive: true });
   });
 
   async function abortWith(message: string, signal: string): Promise<void> {

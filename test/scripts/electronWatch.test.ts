@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { tryElectron } from '../../scripts/lib/openApp.mjs';
+import { folderForTest } from '../folders';
 
 /** `tell` reports a stage. `hold` makes the process deaf to SIGTERM, and runs its argument when the test says so. */
 const PRELUDE = `
@@ -25,20 +25,19 @@ const HUNG = 'The desktop app made no progress for 60 s and was ended';
 let folder: string;
 let printed: string;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-watch-'));
+beforeEach(() => {
+  folder = folderForTest();
   vi.stubEnv('DISPLAY', ':0').stubEnv('ELECTRON_EXEC_PATH', process.execPath).stubEnv('TMPDIR', folder);
   printed = '';
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((printed += String(text))));
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
 });
 
-afterEach(async () => {
+afterEach(() => {
   process.exitCode = undefined;
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true });
 });
 
 /** Starts a stand-in for Electron. Resolves to the reason for opening the browser, if there is one. */

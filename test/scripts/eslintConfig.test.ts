@@ -1,14 +1,13 @@
 // @module-tag slow
-import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ESLint } from 'eslint';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { ROOT } from '../../scripts/lib/project.mjs';
+import { folderForTest } from '../folders';
 
 it('rules that need types apply to both scripts of a component, and report its lines', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-project-'));
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  const folder = folderForTest();
   const files = {
     'tsconfig.json': [JSON.stringify({ compilerOptions: { strict: true, types: [] } })],
     'src/save.ts': ['export const save = (): Promise<void> => Promise.resolve();'],

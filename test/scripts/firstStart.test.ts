@@ -1,25 +1,19 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'espree';
 import { satisfies } from 'semver';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { withDroppedFlags } from '../../scripts/lib/droppedFlags.cjs';
 import { IN_WORDS, isSupported } from '../../scripts/lib/nodeVersion.cjs';
 import { inPlainPath } from '../../scripts/lib/plainPath.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
+import { folderForTest } from '../folders';
 
 const textOf = (path) => readFileSync(join(ROOT, path), 'utf8');
 const { engines, scripts } = JSON.parse(textOf('package.json'));
 const VERSIONS = Array.from({ length: 20 * 40 }, (_, i) => `${12 + Math.floor(i / 40)}.${i % 40}.0`);
-
-async function scratch(): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-first-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  return folder;
-}
 
 describe('the supported versions of Node', () => {
   /** Electron's installer, without which the browser opens, and the command line of a formatter that no test calls. */
@@ -57,7 +51,7 @@ describe('the supported versions of Node', () => {
   it.each(['scripts/run.cjs start', 'scripts/lab.mjs --version'])(
     'make %s refuse 22.11 at once',
     async (line) => {
-      const pretend = join(await scratch(), 'pretend.cjs');
+      const pretend = join(folderForTest(), 'pretend.cjs');
       await writeFile(pretend, `Object.defineProperty(process.versions, 'node', { value: '22.11.0' });`);
       const said = spawnSync(process.execPath, ['-r', pretend, ...line.split(' ')], {
         cwd: ROOT,
@@ -100,7 +94,7 @@ describe('flags that npm took because the shell dropped `--`', () => {
 });
 
 it('a clone whose path contains # is built through a plain path, into its own folder', async () => {
-  const root = join(await scratch(), 'C#');
+  const root = join(folderForTest(), 'C#');
   await mkdir(join(root, 'src'), { recursive: true });
   await writeFile(join(root, 'src/a.ts'), 'source');
   const used = await inPlainPath(root, async (cwd) => {

@@ -1,15 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import rules from '../../eslint.config.js';
 import { oxlintConfig } from '../../scripts/lib/oxlintConfig.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
+import { folderForTest } from '../folders';
 
 it('Oxlint applies the rules of eslint.config.js, each to its own files', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-lint-'));
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  const folder = folderForTest();
   const files = {
     '.oxlintrc.json': JSON.stringify(oxlintConfig(rules)),
     'tsconfig.json': JSON.stringify({ compilerOptions: { strict: true, types: [] } }),

@@ -1,11 +1,11 @@
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { readPackageArguments } from '../../scripts/lib/packageArguments.mjs';
 import { electronDistOf, withoutEmptySigningVariables } from '../../scripts/lib/packaging.mjs';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 it.for([
   ['darwin', 'Electron.app/Contents/MacOS/Electron'],
@@ -14,8 +14,7 @@ it.for([
   'on %s, the folder that contains %s is packaged, also through a link',
   needs('POSIX'),
   async ([platform, name]) => {
-    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-dist-'));
-    onTestFinished(() => rm(folder, { recursive: true }));
+    const folder = folderForTest();
     const [dist, link] = [join(folder, 'dist'), join(folder, 'link')];
     const binary = join(dist, name);
     await mkdir(dirname(binary), { recursive: true });

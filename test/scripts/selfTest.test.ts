@@ -1,17 +1,16 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { runSelfTest } from '../../scripts/lib/selfTest.mjs';
+import { folderForTest } from '../folders';
 
 let folder: string;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-self-test-'));
+beforeEach(() => {
+  folder = folderForTest();
 });
-afterEach(async () => {
+afterEach(() => {
   vi.restoreAllMocks();
-  await rm(folder, { recursive: true });
 });
 
 /** Tests an app that writes `result`, unless that is null, and exits with `code`. */

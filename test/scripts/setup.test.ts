@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { isBuilt, isUntouched, remember, sourceDigest } from '../../scripts/lib/build.mjs';
@@ -11,15 +10,12 @@ import { ensureInstalled, isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
 import { SetupError } from '../../scripts/lib/project.mjs';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 let root: string;
 
-beforeEach(async () => {
-  root = await mkdtemp(join(tmpdir(), 'raft-lab-scripts-'));
-});
-
-afterEach(async () => {
-  await rm(root, { recursive: true });
+beforeEach(() => {
+  root = folderForTest();
 });
 
 async function put(path: string, text: string, mode = 0o644): Promise<string> {

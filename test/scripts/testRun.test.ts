@@ -1,18 +1,18 @@
 // @module-tag slow
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { cpus, tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
+import { cpus } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { skipsInWords, sum, tallyLines } from '../../scripts/lib/tally.mjs';
 import { timingLines } from '../../scripts/lib/timing.mjs';
 import { projectsChosenBy, runVitest } from '../../scripts/lib/vitest.mjs';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 /** Runs Vitest on test files with the given texts, by name. */
 async function resultOf(files: Record<string, string>) {
-  const root = await mkdtemp(join(tmpdir(), 'raft-lab-tally-'));
-  onTestFinished(() => rm(root, { recursive: true }));
+  const root = folderForTest();
   const test = { root, globals: true, isolate: false, setupFiles: [join(ROOT, 'test/processorTime.ts')] };
   const config = join(root, 'config.mjs');
   await writeFile(config, `export default ${JSON.stringify({ test: { projects: [{ test }] } })};`);

@@ -1,14 +1,13 @@
 // @module-tag slow
-import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { run } from '../../scripts/lib/run.mjs';
+import { folderForTest } from '../folders';
 
 it('the type check fails for errors in TypeScript, JavaScript and templates', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-types-'));
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  const folder = folderForTest();
   const tsconfig = { extends: join(ROOT, 'tsconfig.json'), compilerOptions: { types: [] }, include: ['*'] };
   const files = {
     'tsconfig.json': JSON.stringify(tsconfig),

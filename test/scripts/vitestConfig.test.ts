@@ -1,13 +1,12 @@
-import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderForTest } from '../folders';
 
 it('every project gets the real path of a temporary folder that is behind a link, as on macOS', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-linked-'));
-  onTestFinished(async () => {
+  const folder = folderForTest();
+  onTestFinished(() => {
     vi.unstubAllEnvs();
-    await rm(folder, { recursive: true });
   });
   const [real, link] = [join(folder, 'real'), join(folder, 'link')];
   await mkdir(real);

@@ -1,18 +1,14 @@
-import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { writableFolder } from '../../src/service/folders';
 import { needs } from '../needs';
+import { folderForTest } from '../folders';
 
 let base: string;
 
-beforeEach(async () => {
-  base = await mkdtemp(join(tmpdir(), 'raft-lab-folders-'));
-});
-
-afterEach(async () => {
-  await rm(base, { recursive: true });
+beforeEach(() => {
+  base = folderForTest();
 });
 
 describe('a results folder', () => {

@@ -1,18 +1,17 @@
 import { X509Certificate } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { readCaFile } from '../../../src/lab/basics/caFile';
+import { folderForTest } from '../../folders';
 
 const [first = '', second = ''] = rootCertificates;
 const BUNDLE = `${first}\n${second}\n`;
 const fingerprintOf = (pem: string): string => new X509Certificate(pem).fingerprint256;
 
 async function read(content: string | Buffer): Promise<string[]> {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-ca-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = folderForTest();
   await writeFile(join(folder, 'ca.pem'), content);
   return readCaFile(join(folder, 'ca.pem'));
 }

@@ -1,15 +1,12 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { Disks } from '../../../src/lab/cluster/disks';
 import { openWal } from '../../../src/node/storage/wal';
+import { folderForTest } from '../../folders';
 
 it("a wipe removes the node's log, snapshot and unfinished files, and nothing of other nodes", async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-disks-'));
-  onTestFinished(() => {
-    rmSync(folder, { recursive: true });
-  });
+  const folder = folderForTest();
   const disks = new Disks(folder, { slowdown: 1 });
   for (const path of [disks.logPath(1), disks.logPath(2)]) {
     const { wal } = openWal({ path, durability: 'os', onDurable: () => undefined, onError: () => undefined });

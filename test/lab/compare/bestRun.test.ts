@@ -1,7 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
@@ -10,12 +7,12 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 let runsFolder: string;
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-best-'));
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
-afterEach(() => rm(runsFolder, { recursive: true }));
 
 /** Stores a run whose downtimes spread over 100 ms from `fromMs`; from `dirtyFromMs` in its contaminated half, if any. */
 async function stored(maxMs, fromMs: number, { trials = 400, cluster = {}, dirtyFromMs = 0, ...more } = {}) {

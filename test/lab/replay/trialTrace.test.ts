@@ -1,7 +1,6 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { loadTrials } from '../../../src/lab/runs/library';
 import { TraceRecorder } from '../../../src/lab/runs/traces';
 import { asWritten, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
@@ -17,15 +16,13 @@ import { fixturePath } from '../../testData';
 import { simulated } from '../simulation/experiments';
 import { formatTrials } from '../runs/recordsCsv';
 import { importOne } from '../runs/importOne';
+import { folderForTest } from '../../folders';
 
 const VERSION = '1.2.3';
 
 let runsFolder: string;
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-traces-'));
-});
-afterEach(async () => {
-  await rm(runsFolder, { recursive: true });
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
 
 /** @returns the run's id */

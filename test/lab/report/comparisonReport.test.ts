@@ -1,8 +1,5 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import {
   comparisonReportPage,
   exportComparison,
@@ -14,13 +11,11 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { requireWellFormed } from '../../markup';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-report-'));
-});
-afterEach(async () => {
-  await rm(folder, { recursive: true });
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 /** A run of 50 trials, each downtime a little longer than the one before. */

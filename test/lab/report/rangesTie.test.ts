@@ -1,18 +1,15 @@
 // @module-tag slow
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { rangesCsv } from '../../../src/lab/report/rangesCsv';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 it('the command line’s table settles a tie for the range that Live recommends', async () => {
-  const runs = await mkdtemp(join(tmpdir(), 'raft-lab-tie-'));
-  onTestFinished(() => rm(runs, { recursive: true }));
+  const runs = folderForTest();
   const sources = [];
   // Two slow trials give the wider range the longer p99, within chance.
   for (const [electionTimeoutMaxMs, slowestMs] of [

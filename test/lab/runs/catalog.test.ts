@@ -1,23 +1,20 @@
-import { cpSync, mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readdirSync, rmSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { RunCatalog } from '../../../src/lab/runs/catalog';
 import { listRuns, relabelRun } from '../../../src/lab/runs/library';
 import { runsIn } from '../../../src/lab/runs/runSource';
 import { leftOutInWords, poolsOf } from '../../../src/shared/pools/pool';
 import { runResults } from '../../../src/shared/pools/result';
+import { folderForTest } from '../../folders';
 import { AMONG_OTHERS, copyRun } from './copiedRuns';
 
 const RELEASED = 'test/fixtures/released';
 let folder, source, catalog: RunCatalog;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'raft-lab-catalog-'));
+  folder = folderForTest();
   source = runsIn(folder);
   catalog = new RunCatalog(source);
-});
-afterEach(() => {
-  rmSync(folder, { recursive: true });
 });
 
 const find = (query, by = 'started') => catalog.find({ query, order: { by, descending: true } });

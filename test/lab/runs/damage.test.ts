@@ -1,7 +1,6 @@
-import { mkdir, mkdtemp, readFile, rm, truncate, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
 import { listRuns, loadRun } from '../../../src/lab/runs/library';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
@@ -10,6 +9,7 @@ import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 const TRIALS = 30;
 
@@ -18,7 +18,7 @@ let runId: string;
 let whole: RunInfo;
 
 beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-damage-'));
+  runsFolder = folderForTest();
   const experiment = experimentSchema.parse({ name: 'narrow', seed: 7, trials: TRIALS, trialCapMs: 9000 });
   const recorder = await RunRecorder.create(runsFolder, experiment, { version: '0.1.0' });
   ({ runId } = recorder);
@@ -30,9 +30,6 @@ beforeEach(async () => {
   }
   await recorder.finish(builder.digest(recorder.folder));
   whole = await listed();
-});
-afterEach(async () => {
-  await rm(runsFolder, { recursive: true });
 });
 
 const file = (name: string): string => join(runsFolder, runId, name);

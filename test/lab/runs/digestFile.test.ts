@@ -1,22 +1,19 @@
 // @module-tag slow
-import { appendFile, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { appendFile, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { digestOfRun } from '../../../src/lab/runs/digestFile';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { seededRandom } from '../../../src/node/random';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { CAPPED, trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 import { formatTrials } from './recordsCsv';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-digest-'));
-});
-afterEach(async () => {
-  await rm(folder, { recursive: true });
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 function trials(n: number): TrialRecord[] {

@@ -1,10 +1,9 @@
-import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { OutgoingFile } from '../../../src/lab/runs/outgoingFile';
 import { exportRun } from '../../../src/lab/runs/exportRun';
@@ -19,6 +18,7 @@ import type { ExportKind } from '../../../src/shared/results/export';
 import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
 import { trialRecordSchema } from '../../../src/shared/results/trialColumns';
 import { CAPPED, trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 /** What a program that reads a run's JSON file may rely on. */
 const runJsonSchema = experimentFileSchema.extend({
@@ -30,11 +30,8 @@ const experiment = experimentSchema.parse({ name: 'Crash, ünder = load!', seed:
 const NAME = 'crash-under-load-5-nodes-150-300-ms';
 
 let runsFolder: string;
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-export-'));
-});
-afterEach(async () => {
-  await rm(runsFolder, { recursive: true });
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
 
 /** A run of so many trials that was never finished. */

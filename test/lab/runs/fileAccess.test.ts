@@ -1,21 +1,20 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { writeOutput } from '../../../src/lab/runs/outputFile';
 import { writeWhole } from '../../../src/lab/runs/wholeFile';
 import { needs } from '../../needs';
+import { folderForTest } from '../../folders';
 
 const IS_MAC = process.platform === 'darwin';
 
 let folder: string;
 let path: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-access-'));
+beforeEach(() => {
+  folder = folderForTest();
   path = join(folder, 'report');
 });
-afterEach(() => rm(folder, { recursive: true }));
 
 function addEntry(to: string, linux: string, mac: string): void {
   execFileSync(IS_MAC ? '/bin/chmod' : 'setfacl', IS_MAC ? ['+a', mac, to] : ['-m', linux, to]);

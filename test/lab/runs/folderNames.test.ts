@@ -1,5 +1,4 @@
-import { cpSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { repeatSection } from '../../../src/lab/report/howToRepeat';
@@ -14,16 +13,16 @@ import { renamedPart } from '../../../src/shared/results/resultId';
 import { runIdSchema } from '../../../src/shared/results/runs/run';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { needs } from '../../needs';
+import { folderForTest } from '../../folders';
 import { copyRun } from './copiedRuns';
 
 let root, original;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'raft-lab-names-'));
+  root = folderForTest();
   original = copyRun(root, 0);
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  rmSync(root, { recursive: true });
 });
 
 const renameRun = (name) => renameSync(join(root, original), join(root, name));

@@ -1,10 +1,9 @@
 // @module-tag slow
-import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { exportRun } from '../../../src/lab/runs/exportRun';
 import { COMPACT_HEADER } from '../../../src/lab/runs/compactCsv';
 import { importFile, importRun } from '../../../src/lab/runs/importRun';
@@ -18,17 +17,15 @@ import type { NOT_MEASURED } from '../../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { simulated } from '../simulation/experiments';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 import { formatTrials } from './recordsCsv';
 import { importOne } from './importOne';
 
 const BY = { version: '0.1.0' };
 
 let runsFolder: string;
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-import-'));
-});
-afterEach(async () => {
-  await rm(runsFolder, { recursive: true });
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
 
 const csvOf = (trials: readonly TrialRecord[]): string => RECORDS_HEADER + formatTrials(trials);

@@ -1,7 +1,6 @@
-import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, mkdir, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { listRuns, loadTrials, relabelRun, runInfo } from '../../../src/lab/runs/library';
@@ -13,6 +12,7 @@ import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { relabelSchema } from '../../../src/shared/results/runs/run';
 import { searchRuns } from '../../../src/shared/results/runs/search';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 import { formatTrials } from './recordsCsv';
 import { importOne } from './importOne';
 
@@ -20,11 +20,8 @@ const BY = { version: '0.1.0' };
 const WEEK_MS = 7 * 24 * 3_600_000;
 
 let runsFolder: string;
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-library-'));
-});
-afterEach(async () => {
-  await rm(runsFolder, { recursive: true });
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
 
 const csvOf = (trials: readonly TrialRecord[]): string => RECORDS_HEADER + formatTrials(trials);

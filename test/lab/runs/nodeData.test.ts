@@ -1,19 +1,18 @@
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, rm, utimes, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { removeAbandonedIn, removeDataFolder } from '../../../src/lab/cluster/dataFolder';
 import { makeNodeData, removeAbandonedData } from '../../../src/lab/runs/nodeData';
 import { endedPid, leaveLock } from '../locks';
+import { folderForTest } from '../../folders';
 
 const RUN = '2026-01-01T00-00-00Z-run';
 let runs: string;
 
-beforeEach(async () => {
-  runs = await mkdtemp(join(tmpdir(), 'raft-lab-data-'));
+beforeEach(() => {
+  runs = folderForTest();
 });
-afterEach(() => rm(runs, { recursive: true }));
 
 async function made(...names: string[]): Promise<string> {
   await mkdir(join(runs, ...names), { recursive: true });

@@ -1,17 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { chmod, chown, link, lstat, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { chmod, chown, link, lstat, readFile, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { writeOutput } from '../../../src/lab/runs/outputFile';
 import { needs } from '../../needs';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-output-'));
+beforeEach(() => {
+  folder = folderForTest();
 });
-afterEach(() => rm(folder, { recursive: true }));
 
 describe('an output file chosen by the user', needs('POSIX'), () => {
   it('is written through a symbolic link, even a dangling one', async () => {

@@ -3,7 +3,6 @@ import {
   existsSync,
   lstatSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -11,9 +10,8 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { hasRuns, listRuns, loadRun, relabelRun } from '../../../src/lab/runs/library';
 import { contentsOf } from '../../../src/lab/runs/ownFiles';
 import { deleteRun, emptyTrash, eraseResult, restoreRun, trashOf } from '../../../src/lab/runs/trash';
@@ -22,6 +20,7 @@ import { settingsFile } from '../../../src/service/preferences/settingsFile';
 import { checkOutput } from '../../../src/service/protectedFiles';
 import { findKept } from '../../../src/terminal/io/kept';
 import { needs } from '../../needs';
+import { folderForTest } from '../../folders';
 
 const RELEASED = join(import.meta.dirname, '../../fixtures/released');
 const RUN = '2027-01-02T00-42-11Z-long-range';
@@ -31,10 +30,7 @@ const own = (name) => readFileSync(join(SOURCE, name), 'utf8');
 
 let root;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'raft-lab-own-'));
-});
-afterEach(() => {
-  rmSync(root, { recursive: true });
+  root = folderForTest();
 });
 
 function write(folder, files: Record<string, string>) {

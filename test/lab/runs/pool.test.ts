@@ -1,9 +1,8 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parse } from 'csv-parse/sync';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { runReportPage } from '../../../src/lab/report/runPage';
 import { readRunReport } from '../../../src/lab/report/runReport';
@@ -17,10 +16,10 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { folderForTest } from '../../folders';
 
 async function stored(seed, trials, until?, isStopped = false) {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-pool-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = folderForTest();
   const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 200, clientLoadPerSecond: 0 };
   const experiment = experimentSchema.parse({
     engine: 'simulation',

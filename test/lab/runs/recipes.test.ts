@@ -1,10 +1,9 @@
 // @module-tag slow
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { exportTogether } from '../../../src/lab/runs/exportRun';
 import { loadRun } from '../../../src/lab/runs/library';
 import { openRun } from '../../../src/lab/runs/openRun';
@@ -12,6 +11,7 @@ import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { needs, pythonWithPandas } from '../../needs';
 import { CAPPED, trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 /** Returns the code block of the manual that follows "In LANGUAGE:". */
 async function recipeFor(language: string): Promise<string> {
@@ -45,8 +45,7 @@ for (const [language, program] of [
       ['too few trials for a p99', 'trials', 99, 0],
       ['only capped trials', 'trials', 5, 5],
     ] as const)('gives the figures on screen with %s', async (_what, kind, trials, capped) => {
-      const folder = await mkdtemp(join(tmpdir(), 'raft-lab-recipe-'));
-      onTestFinished(() => rm(folder, { recursive: true }));
+      const folder = folderForTest();
       const runId = await record(folder, trials, capped);
       const file = await exportTogether([await openRun(folder, runId)], kind);
       await writeFile(join(folder, 'trials.csv'), file.open());

@@ -1,5 +1,4 @@
-import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
@@ -14,19 +13,19 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import type { TermRecord, TrialRecord } from '../../../src/shared/results/trialRecord';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 const experiment = experimentSchema.parse({ name: 'Crash, ünder = load!', seed: 42 });
 const BY = { version: '0.1.0' };
 
 let runsFolder: string;
 let recorders: RunRecorder[] = [];
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-runs-'));
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
 afterEach(async () => {
   await Promise.all(recorders.map((recorder) => recorder.close()));
   recorders = [];
-  await rm(runsFolder, { recursive: true });
 });
 
 async function record(): Promise<RunRecorder> {

@@ -1,11 +1,10 @@
 // @module-tag slow
 import { readdirSync } from 'node:fs';
-import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { exportRun, exportTogether } from '../../../src/lab/runs/exportRun';
 import { importFile, importRun } from '../../../src/lab/runs/importRun';
 import { loadTrials, runInfo } from '../../../src/lab/runs/library';
@@ -14,16 +13,16 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { CellFolder } from '../../../src/lab/sweep/cellFolder';
 import { openCell } from '../../../src/lab/sweep/exportCell';
 import { exportSweep } from '../../../src/lab/sweep/library';
+import { folderForTest } from '../../folders';
 import { importOne } from './importOne';
 
 const RELEASED = 'test/fixtures/released';
 const BY = { version: '9.9.9' };
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-released-'));
+beforeEach(() => {
+  folder = folderForTest();
 });
-afterEach(() => rm(folder, { recursive: true }));
 
 const rowsOf = (csv: string): Record<string, string>[] => parse(csv, { columns: true });
 const distinct = (csv: string, column: string) => [...new Set(rowsOf(csv).map((row) => row[column]))];

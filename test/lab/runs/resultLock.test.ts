@@ -1,5 +1,4 @@
-import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { relabelRun, runInfo } from '../../../src/lab/runs/library';
@@ -12,17 +11,17 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { needs } from '../../needs';
 import { endedPid, leaveLock } from '../locks';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 let runsFolder: string;
 let recorder: RunRecorder;
 
 beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-run-lock-'));
+  runsFolder = folderForTest();
   recorder = await RunRecorder.create(runsFolder, experimentSchema.parse({}), { version: '1.2.3' });
 });
 afterEach(async () => {
   await recorder.close();
-  await rm(runsFolder, { recursive: true });
 });
 
 const locks = async () => (await readdir(recorder.folder)).filter((name) => name.endsWith('.lock'));

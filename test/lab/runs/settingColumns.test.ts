@@ -1,11 +1,10 @@
 // @module-tag slow
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { agreementOnDisk } from '../../../src/lab/predict/runAgreement';
 import { readRunReport } from '../../../src/lab/report/runReport';
 import { writeAbout } from '../../../src/lab/runs/about';
@@ -27,13 +26,13 @@ import { SETTINGS } from '../../../src/shared/settings/settings';
 import { expandValues } from '../../../src/shared/sweep/values';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 import { importOne } from './importOne';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-settings-'));
+beforeEach(() => {
+  folder = folderForTest();
 });
-afterEach(() => rm(folder, { recursive: true }));
 
 const experimentWith = (given: object): Experiment =>
   experimentSchema.parse({ name: 'x', trials: 3, ...given });

@@ -1,19 +1,16 @@
-import { appendFile, mkdir, mkdtemp, readdir, readlink, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { appendFile, mkdir, readdir, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { cutTraces, loadTrace, TraceRecorder } from '../../../src/lab/runs/traces';
 import { threeServers } from '../../renderer/timeline/trace';
 import { eventually } from '../../eventually';
 import { needs } from '../../needs';
+import { folderForTest } from '../../folders';
 
 let runs: string;
 beforeEach(async () => {
-  runs = await mkdtemp(join(tmpdir(), 'raft-lab-traces-'));
+  runs = folderForTest();
   await mkdir(join(runs, 'run-1'));
-});
-afterEach(async () => {
-  await rm(runs, { recursive: true });
 });
 
 async function openFilesIn(folder: string): Promise<string[]> {

@@ -1,8 +1,7 @@
 // @module-tag slow
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { loadTrials } from '../../../src/lab/runs/library';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
@@ -12,13 +11,11 @@ import type { MeasurementProgress } from '../../../src/shared/contract/measureme
 import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
 import type { RunSummary } from '../../../src/shared/results/runStatistics';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
+import { folderForTest } from '../../folders';
 
 let runsFolder: string;
-beforeEach(async () => {
-  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-simulated-'));
-});
-afterEach(async () => {
-  await rm(runsFolder, { recursive: true });
+beforeEach(() => {
+  runsFolder = folderForTest();
 });
 
 function experimentOf(given: object = {}): Experiment {

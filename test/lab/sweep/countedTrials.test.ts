@@ -1,5 +1,3 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { GRACE_MS } from '../../../src/lab/runs/grace';
@@ -10,15 +8,15 @@ import { CountedTrials } from '../../../src/lab/sweep/countedTrials';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { trialWith } from '../trial/trials';
+import { folderForTest } from '../../folders';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-counted-'));
+beforeEach(() => {
+  folder = folderForTest();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'hrtime'] });
 });
-afterEach(async () => {
+afterEach(() => {
   vi.useRealTimers();
-  await rm(folder, { recursive: true });
 });
 
 /** Runs a trial that takes `tookMs`, unless it is cut off first. */

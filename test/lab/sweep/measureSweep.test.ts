@@ -1,6 +1,5 @@
 // @module-tag slow
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SetAlarm } from '../../../src/lab/processes/alarmClock';
@@ -14,6 +13,7 @@ import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
 import type { SweepData } from '../../../src/shared/sweep/sweepData';
 import { monotonicMs } from '../../../src/shared/basics/time';
 import { FakeNodes } from '../fakeNodes';
+import { folderForTest } from '../../folders';
 
 /** Fake timers keep whole milliseconds: what is due in between comes with the next one. */
 const setAlarm: SetAlarm = (atMs, action) => {
@@ -25,16 +25,15 @@ const setAlarm: SetAlarm = (atMs, action) => {
 
 let folder: string;
 let nodes: FakeNodes;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-sweep-'));
+beforeEach(() => {
+  folder = folderForTest();
   vi.useFakeTimers({
     toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'hrtime', 'Date'],
   });
   nodes = new FakeNodes();
 });
-afterEach(async () => {
+afterEach(() => {
   vi.useRealTimers();
-  await rm(folder, { recursive: true });
 });
 
 function sweepOf(given: object = {}): Sweep {

@@ -1,8 +1,7 @@
 // @module-tag slow
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { parseTrials } from '../../../src/lab/runs/trialsCsv';
 import { readSweepReport, sweepReportPage } from '../../../src/lab/report/sweepReport';
 import { loadRun } from '../../../src/lab/runs/library';
@@ -20,14 +19,12 @@ import { deleteSweep, restoreSweep } from '../../../src/lab/sweep/library';
 import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
 import type { SweepExportKind } from '../../../src/shared/sweep/sweepData';
 import { requireWellFormed } from '../../markup';
+import { folderForTest } from '../../folders';
 import { bytesOf } from './bytesOf';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-sweep-'));
-});
-afterEach(async () => {
-  await rm(folder, { recursive: true });
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 const NO_NODES: Spawner = {

@@ -1,12 +1,12 @@
-import { appendFile, cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { appendFile, cp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { runSweep } from '../../../src/lab/sweep/runSweep';
 import { deleteSweep, listSweeps, loadSweep, restoreSweep } from '../../../src/lab/sweep/library';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { endedPid, leaveLock } from '../locks';
+import { folderForTest } from '../../folders';
 
 const SWEEP = sweepSchema.parse({
   base: { engine: 'simulation', seed: 3, concurrency: 1 },
@@ -22,10 +22,9 @@ let folder: string;
 let log: SweepLog;
 
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-lock-'));
+  folder = folderForTest();
   log = await SweepLog.create(folder, SWEEP, '1.2.3');
 });
-afterEach(() => rm(folder, { recursive: true }));
 
 const resume = () => SweepLog.resume(folder, log.sweepId, '1.2.3');
 const locks = async () => (await readdir(log.folder)).filter((name) => name.endsWith('.lock'));

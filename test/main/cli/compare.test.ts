@@ -1,50 +1,42 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { folderForTest } from '../../folders';
 import { trialWith } from '../../lab/trial/trials';
 import { raftLab } from './raftLab';
 import { formatTrials } from '../../lab/runs/recordsCsv';
 import { importOne } from '../../lab/runs/importOne';
 
 it('compare names the run that each sentence is about, even if runs share a name', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
-  try {
-    const runIds: string[] = [];
-    for (const downtimeMs of [200, 300, 400]) {
-      const trials = Array.from({ length: 40 }, (_, trial) =>
-        trialWith({ trial, downtimeMs: downtimeMs + trial }),
-      );
-      const text = RECORDS_HEADER + formatTrials(trials);
-      runIds.push(await importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' }));
-    }
-    const names = [runIds[0]!, runIds[1]!, join(folder, runIds[2]!)];
-    const { out } = await raftLab('compare', ...names, '--runs', folder, '--baseline', runIds[1]!);
-    expect(out).toContain('2 of 2 runs differ from B trials.');
-    expect(out).toMatch(/\nA trials vs B trials\n {2}The median is 100 ms shorter .*\n/);
-    expect(out).toMatch(
-      /split-vote rates cannot be distinguished .*\(95% CI −[\d.]+ to \+[\d.]+ percentage points\)/,
+  const folder = folderForTest();
+  const runIds: string[] = [];
+  for (const downtimeMs of [200, 300, 400]) {
+    const trials = Array.from({ length: 40 }, (_, trial) =>
+      trialWith({ trial, downtimeMs: downtimeMs + trial }),
     );
-    expect(out).toMatch(/\nC trials vs B trials\n {2}The median is 100 ms longer .*\n/);
-  } finally {
-    await rm(folder, { recursive: true });
+    const text = RECORDS_HEADER + formatTrials(trials);
+    runIds.push(await importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' }));
   }
+  const names = [runIds[0]!, runIds[1]!, join(folder, runIds[2]!)];
+  const { out } = await raftLab('compare', ...names, '--runs', folder, '--baseline', runIds[1]!);
+  expect(out).toContain('2 of 2 runs differ from B trials.');
+  expect(out).toMatch(/\nA trials vs B trials\n {2}The median is 100 ms shorter .*\n/);
+  expect(out).toMatch(
+    /split-vote rates cannot be distinguished .*\(95% CI −[\d.]+ to \+[\d.]+ percentage points\)/,
+  );
+  expect(out).toMatch(/\nC trials vs B trials\n {2}The median is 100 ms longer .*\n/);
 });
 
 it('compare first names the assumptions that all runs share', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
-  try {
-    const runs: string[] = [];
-    for (const flag of ['--pre-vote', '--no-pre-vote']) {
-      const { out } = await raftLab(`measure --engine simulation --trials 20 --json ${flag} --out`, folder);
-      runs.push(JSON.parse(out).runFolder);
-    }
-    const { out } = await raftLab('compare', ...runs);
-    expect(out.split('\n')[3]).toBe('All runs: write 0 ms · CheckQuorum off');
-  } finally {
-    await rm(folder, { recursive: true });
+  const folder = folderForTest();
+  const runs: string[] = [];
+  for (const flag of ['--pre-vote', '--no-pre-vote']) {
+    const { out } = await raftLab(`measure --engine simulation --trials 20 --json ${flag} --out`, folder);
+    runs.push(JSON.parse(out).runFolder);
   }
+  const { out } = await raftLab('compare', ...runs);
+  expect(out.split('\n')[3]).toBe('All runs: write 0 ms · CheckQuorum off');
 });
 
 it.each([
@@ -53,25 +45,21 @@ it.each([
 ])(
   'compare and its report give one verdict if the slowest trials take %i ms longer',
   async (ms, differs, verdict) => {
-    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
-    try {
-      const runs: string[] = [];
-      for (const addedMs of [0, ms]) {
-        const trials = Array.from({ length: 600 }, (_, trial) =>
-          trialWith({ trial, downtimeMs: 200 + trial + (trial >= 582 ? addedMs : 0) }),
-        );
-        const file = { fileName: 'trials.csv', text: RECORDS_HEADER + formatTrials(trials) };
-        runs.push(join(folder, await importOne(folder, file, { version: '0.1.0' })));
-      }
-      const { out } = await raftLab('compare', ...runs);
-      expect(out).toContain(verdict);
-      expect(out.includes('The p99 downtime is 500 ms longer')).toBe(differs);
-      expect(JSON.parse((await raftLab('compare --json', ...runs)).out)).toMatchObject({ differs, tests: 4 });
-      await raftLab('report', ...runs, '--out', join(folder, 'page.html'));
-      expect(await readFile(join(folder, 'page.html'), 'utf8')).toContain(verdict);
-    } finally {
-      await rm(folder, { recursive: true });
+    const folder = folderForTest();
+    const runs: string[] = [];
+    for (const addedMs of [0, ms]) {
+      const trials = Array.from({ length: 600 }, (_, trial) =>
+        trialWith({ trial, downtimeMs: 200 + trial + (trial >= 582 ? addedMs : 0) }),
+      );
+      const file = { fileName: 'trials.csv', text: RECORDS_HEADER + formatTrials(trials) };
+      runs.push(join(folder, await importOne(folder, file, { version: '0.1.0' })));
     }
+    const { out } = await raftLab('compare', ...runs);
+    expect(out).toContain(verdict);
+    expect(out.includes('The p99 downtime is 500 ms longer')).toBe(differs);
+    expect(JSON.parse((await raftLab('compare --json', ...runs)).out)).toMatchObject({ differs, tests: 4 });
+    await raftLab('report', ...runs, '--out', join(folder, 'page.html'));
+    expect(await readFile(join(folder, 'page.html'), 'utf8')).toContain(verdict);
   },
 );
 
@@ -85,26 +73,21 @@ it.each([
     words: 'trials.csv has 42 trials, but 40 were recorded.',
   },
 ])('compare reports a damaged run as text, as JSON and in the report: $words', async ({ change, words }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
-  try {
-    const text =
-      RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
-    const imported = () => importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
-    const ids = [await imported(), await imported()];
-    const runs = ids.map((id) => join(folder, id));
-    const [trials, page] = [join(runs[1]!, 'trials.csv'), join(folder, 'page.html')];
-    await writeFile(trials, change((await readFile(trials, 'utf8')).split(/(?<=\n)/)).join(''));
+  const folder = folderForTest();
+  const text = RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
+  const imported = () => importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
+  const ids = [await imported(), await imported()];
+  const runs = ids.map((id) => join(folder, id));
+  const [trials, page] = [join(runs[1]!, 'trials.csv'), join(folder, 'page.html')];
+  await writeFile(trials, change((await readFile(trials, 'utf8')).split(/(?<=\n)/)).join(''));
 
-    const sentence = `Run ${ids[1]!} is damaged: ${words}`;
-    expect((await raftLab('compare', ...runs)).out).toContain(sentence);
-    expect(JSON.parse((await raftLab('compare --json', ...runs)).out)).toMatchObject({
-      runs: [{ damage: null }, { damage: { words } }],
-    });
-    expect((await raftLab('report', ...runs, '--out', page)).err).toBe(`${sentence}\n`);
-    expect(await readFile(page, 'utf8')).toContain(sentence);
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  const sentence = `Run ${ids[1]!} is damaged: ${words}`;
+  expect((await raftLab('compare', ...runs)).out).toContain(sentence);
+  expect(JSON.parse((await raftLab('compare --json', ...runs)).out)).toMatchObject({
+    runs: [{ damage: null }, { damage: { words } }],
+  });
+  expect((await raftLab('report', ...runs, '--out', page)).err).toBe(`${sentence}\n`);
+  expect(await readFile(page, 'utf8')).toContain(sentence);
 });
 
 it('compare explains that it needs at least two runs', async () => {

@@ -1,21 +1,17 @@
 // @module-tag slow
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Distribution } from '../../../src/shared/delays/distribution';
 import { formatPlaces } from '../../../src/shared/delays/placesText';
+import { folderForSuite } from '../../folders';
 import { clusterIn, raftLab } from './raftLab';
 
 const FILES = 'test/fixtures/inputs';
 const latencyIn = (text: string): Distribution => clusterIn('--latency', text).latency;
 
 describe('a delay on the command line', () => {
-  let folder: string;
-  beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'raft-lab-delay-'));
-  });
-  afterAll(() => rm(folder, { recursive: true }));
+  const folder = folderForSuite();
 
   it('is a short form, or absent', () => {
     expect(latencyIn('15')).toEqual({ kind: 'fixed', ms: 15 });

@@ -1,16 +1,11 @@
 // @module-tag slow
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../../src/main/cli/commands';
 import { typedName } from '../../../src/terminal/commandLine/words';
+import { folderForSuite } from '../../folders';
 import { raftLab } from './raftLab';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-lab-figures-'));
-afterAll(() => {
-  rmSync(folder, { recursive: true });
-});
+const folder = folderForSuite();
 
 /** Per flag, a value and any other flags without which that value cannot matter. */
 const TRIED = {

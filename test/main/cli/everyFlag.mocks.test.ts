@@ -1,6 +1,5 @@
 // @module-tag slow
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { COMMANDS } from '../../../src/main/cli/commands';
@@ -8,6 +7,7 @@ import { LabError } from '../../../src/shared/basics/errors';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { typedName } from '../../../src/terminal/commandLine/words';
 import type { Sweep } from '../../../src/shared/sweep/sweep';
+import { folderForSuite } from '../../folders';
 import { raftLab } from './raftLab';
 
 /** What a command hands to the code that does its slow work, which is not run. */
@@ -30,7 +30,7 @@ vi.mock('../../../src/tools/advisor/computeAdvice', async (real) => {
   return { ...module, computeAdvice: catching(module.computeAdvice) };
 });
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-lab-flags-'));
+const folder = folderForSuite();
 const inFolder = (name: string) => join(folder, name);
 const FILE = inFolder('sweep.yaml');
 const SWEEPS = inFolder('my sweeps');
@@ -52,7 +52,6 @@ beforeAll(async () => {
 });
 afterAll(() => {
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 /** A value of each flag that differs from its default and from the modes below; null for a switch. */

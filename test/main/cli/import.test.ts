@@ -1,10 +1,10 @@
 // @module-tag slow
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { VERSION } from '../../../src/service/version';
+import { folderForTest } from '../../folders';
 import { raftLab } from './raftLab';
 
 const RELEASED = 'test/fixtures/released/format-9';
@@ -12,13 +12,12 @@ const FAST = `${RELEASED}/runs/2027-01-01T22-37-04Z-fast`;
 const LONG_PINGS = `${RELEASED}/runs/2027-01-01T22-37-19Z-long-pings`;
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-import-'));
+beforeEach(() => {
+  folder = folderForTest();
   vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
 });
-afterEach(async () => {
+afterEach(() => {
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true });
 });
 
 /** Runs a command line that ends in the flag for its output file, and returns that file's path. */

@@ -1,5 +1,3 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runInfo } from '../../../src/lab/runs/library';
@@ -8,16 +6,16 @@ import { sweepInfo } from '../../../src/lab/sweep/library';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
+import { folderForTest } from '../../folders';
 import { raftLab } from './raftLab';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-label-'));
+beforeEach(() => {
+  folder = folderForTest();
   vi.stubEnv('RAFT_LAB_RUNS', folder);
 });
-afterEach(async () => {
+afterEach(() => {
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true });
 });
 
 const SWEEP = sweepSchema.parse({

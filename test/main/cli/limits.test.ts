@@ -1,6 +1,5 @@
 // @module-tag slow
-import { cp, mkdtemp, readdir, rm, symlink, truncate, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, readdir, rm, symlink, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
@@ -12,19 +11,19 @@ import { textOfFile } from '../../../src/shared/basics/decodeText';
 import { FILE_LIMITS } from '../../../src/shared/basics/limits';
 import { raftLab } from './raftLab';
 import { needs } from '../../needs';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 let path: string;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-limits-'));
+beforeEach(() => {
+  folder = folderForTest();
   path = join(folder, 'input.csv');
   vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
 });
 
-afterEach(async () => {
+afterEach(() => {
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true });
 });
 
 const PRESENT = 'advise --for etcd --present FILE';

@@ -1,15 +1,12 @@
 // @module-tag slow
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { verdictOn } from '../../../src/shared/results/target';
+import { folderForSuite } from '../../folders';
 import { raftLab } from './raftLab';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-lab-measure-'));
-afterAll(() => {
-  rmSync(folder, { recursive: true });
-});
+const folder = folderForSuite();
 
 const SIMULATED = '--engine simulation --latency 15';
 const measure = (line: string, ...more: string[]) =>

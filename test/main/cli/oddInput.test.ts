@@ -1,10 +1,9 @@
 // @module-tag slow
 import { readFileSync, readdirSync } from 'node:fs';
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
@@ -13,6 +12,7 @@ import { parseEither } from '../../../src/shared/sweep/experimentFile';
 import { trialRecord } from '../../service/trialRecord';
 import { experimentIn, sweepIn } from './raftLab';
 import { formatTrials } from '../../lab/runs/recordsCsv';
+import { folderForTest } from '../../folders';
 
 /** Whatever people, spreadsheets and half-finished downloads put where something else belongs. */
 const ODD = [
@@ -164,11 +164,8 @@ describe('odd input', () => {
 
   describe('in a trials CSV', () => {
     let folder: string;
-    beforeEach(async () => {
-      folder = await mkdtemp(join(tmpdir(), 'raft-lab-odd-'));
-    });
-    afterEach(async () => {
-      await rm(folder, { recursive: true });
+    beforeEach(() => {
+      folder = folderForTest();
     });
 
     it('is accepted, or refused with its line and nothing written', async () => {

@@ -1,17 +1,13 @@
 // @module-tag slow
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { measureWords } from '../../../src/lab/report/measureCommand';
 import { experimentOfCell } from '../../../src/shared/sweep/grid';
+import { folderForSuite } from '../../folders';
 import { clusterIn, experimentIn, raftLab, sweepIn } from './raftLab';
 
-let out: string;
-beforeAll(async () => {
-  out = await mkdtemp(join(tmpdir(), 'raft-lab-own-'));
-});
-afterAll(() => rm(out, { recursive: true }));
+const out = folderForSuite();
 
 const simulate = (flags) =>
   raftLab(`measure --engine simulation --persist 1 ${flags} --out`, join(out, 'runs'));

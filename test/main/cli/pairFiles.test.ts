@@ -1,6 +1,5 @@
 // @module-tag slow
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { measureWords } from '../../../src/lab/report/measureCommand';
@@ -8,6 +7,7 @@ import { formatDistribution, type Distribution } from '../../../src/shared/delay
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { textWithFilesRead } from '../../../src/shared/sweep/namedFiles';
 import { fileReader } from '../../../src/terminal/flags/delay';
+import { folderForSuite } from '../../folders';
 import { clusterIn, experimentIn, raftLab, sweepIn } from './raftLab';
 
 const NEAR = [20, 21, 22, 23, 24, 25, 26, 27, 28, 29];
@@ -17,12 +17,11 @@ const LABEL = 'a+a+b@a:b=empirical(n=10 median=24)';
 const samples = (samplesMs: number[]): Distribution => ({ kind: 'empirical', samplesMs });
 const IN_FULL = `a+a+b@a:b=${formatDistribution(samples(NEAR))}`;
 
-let folder: string;
+const folder = folderForSuite();
 const at = (...names: string[]) => join(folder, ...names);
 const pair = (file: string) => `a+a+b@a:b=empirical:${at('pings', file)}`;
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-pairs-'));
   vi.stubEnv('RAFT_LAB_RUNS', at('runs'));
   await mkdir(at('pings'));
   for (const [name, times] of Object.entries({ near: NEAR, tail: TAIL })) {
@@ -30,9 +29,8 @@ beforeAll(async () => {
     await writeFile(at('pings', `${name}.txt`), replies.join(''));
   }
 });
-afterAll(async () => {
+afterAll(() => {
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true });
 });
 
 describe('a file per pair of sites', () => {

@@ -1,9 +1,9 @@
 // @module-tag slow
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { experimentsOf } from '../../../src/terminal/flags/sweep';
+import { folderForSuite } from '../../folders';
 import { lossy, ONE_WAY_LOSS, pings, steady, withEpisode } from '../../shared/delays/pings';
 import { clusterIn, experimentIn, raftLab, sweepIn } from './raftLab';
 
@@ -14,19 +14,17 @@ const FILES = {
   slow: withEpisode(22),
   dead: [22, ...Array(9).fill(null)],
 };
-let folder: string;
+const folder = folderForSuite();
 const file = (name: string) => `empirical:${join(folder, name)}`;
 const pairs = (ab: string, ac = ab, bc = ac) => `a+b+c@a:b=${file(ab)},a:c=${file(ac)},b:c=${file(bc)}`;
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-pings-'));
   vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
   for (const [name, times] of Object.entries(FILES))
     await writeFile(join(folder, name), pings('192.0.2.7', times));
 });
-afterAll(async () => {
+afterAll(() => {
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true });
 });
 
 it('advise gives the same verdict for a lossy file per pair as under --latency', async () => {

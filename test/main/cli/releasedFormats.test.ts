@@ -1,9 +1,9 @@
 // @module-tag slow
-import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { expectedOf, releasedSets } from '../../../scripts/compatibility/sets.mjs';
+import { folderForTest } from '../../folders';
 import { raftLab } from './raftLab';
 
 interface Listed {
@@ -22,14 +22,13 @@ describe.each(releasedSets())('results stored in $name', (set) => {
   const sweepId = Object.keys(sweeps).sort().at(-1)!;
   let folder: string;
 
-  beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'raft-lab-released-'));
+  beforeEach(() => {
+    folder = folderForTest();
     vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
   });
 
-  afterEach(async () => {
+  afterEach(() => {
     vi.unstubAllEnvs();
-    await rm(folder, { recursive: true });
   });
 
   it('every trial of a run can be imported from its CSV', async () => {

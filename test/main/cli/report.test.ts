@@ -1,9 +1,8 @@
 // @module-tag slow
-import { cp, link, mkdtemp, readdir, readFile, rm, symlink, writeFile, rename } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, link, readdir, readFile, rm, symlink, writeFile, rename } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
@@ -15,13 +14,11 @@ import { trialRecord } from '../../service/trialRecord';
 import { raftLab } from './raftLab';
 import { needs } from '../../needs';
 import { importOne } from '../../lab/runs/importOne';
+import { folderForTest } from '../../folders';
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-report-'));
-});
-afterEach(async () => {
-  await rm(folder, { recursive: true });
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 async function recorded(name: string): Promise<string> {

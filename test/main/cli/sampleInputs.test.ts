@@ -1,10 +1,10 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs';
-import { cp, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { z } from 'zod';
+import { folderForSuite } from '../../folders';
 import { fixturePath } from '../../testData';
 import { raftLab, type Said } from './raftLab';
 
@@ -38,17 +38,15 @@ const CASES = SETS.flatMap((set) => {
   return cases.map((each) => ({ ...each, set }));
 });
 
-let folder: string;
+const folder = folderForSuite();
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-inputs-'));
   for (const set of SETS) await cp(fixturePath(set), join(folder, set), { recursive: true });
   vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'inputs', 'runs'));
 });
 
-afterAll(async () => {
+afterAll(() => {
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true });
 });
 
 function expand(word: string, set: string): string {

@@ -1,7 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { folderForTest } from '../../folders';
 import { raftLab } from './raftLab';
 
 const REJOIN = '--kind rejoin-after-partition';
@@ -15,12 +14,11 @@ it.each([
   ['measure --load 2', 'commands are 500 ms apart', 1],
   ['measure --load 100', 'apart', 0],
 ])('`%s` says "%s" %d times', async (line, words, times) => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-surprises-'));
+  const folder = folderForTest();
   const { code, out, err } = await raftLab(
     `${line} --engine simulation --latency 1 --trials 40 --out`,
     join(folder, 'runs'),
   );
-  await rm(folder, { recursive: true });
   expect(code, err).toBe(0);
   expect((out + err).split(words)).toHaveLength(1 + times);
 });

@@ -1,14 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { rangesCsv } from '../../../src/lab/report/rangesCsv';
+import { folderForTest } from '../../folders';
 import { raftLab } from './raftLab';
 
 async function sweep(flags: string) {
-  const out = await mkdtemp(join(tmpdir(), 'unused-'));
-  onTestFinished(() => rm(out, { recursive: true, force: true }));
+  const out = folderForTest();
   return raftLab(`sweep --engine simulation --concurrency 1 --trials 300 ${flags} --out`, out);
 }
 

@@ -1,12 +1,10 @@
 // @module-tag slow
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { withheldVotes } from '../../../src/shared/cluster/withheldVotes';
 import { clusterIn, raftLab } from './raftLab';
 import { useSmallSamples } from '../../tools/advisor/smallSamples';
+import { folderForTest } from '../../folders';
 
 const DEFEATED = '--latency 5 --election-timeout 300-600 --node-timeout A=150-250 --pre-vote --check-quorum';
 const simulated = async (flags) => JSON.parse((await raftLab(`predict ${flags} --json`)).out).simulated;
@@ -47,8 +45,7 @@ it.each([
   `predict --json --trials 100 ${DEFEATED}`,
 ])('%s warns too', async (line) => {
   useSmallSamples();
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-withheld-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = folderForTest();
   const { out, err } = await raftLab(line, ...(line.startsWith('predict') ? [] : ['--out', folder]));
   expect(`${err}${out}`.replaceAll(/\s+/g, ' ')).toMatch(
     /With CheckQuorum, .* Give every node the same minimum/,

@@ -1,12 +1,11 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { AppLog } from '../../../src/main/electron/appLog';
+import { folderForTest } from '../../folders';
 
 it('the app log is rotated above 1 MiB, and appended to otherwise', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-log-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = folderForTest();
   const path = join(folder, 'app.log');
   await writeFile(path, 'x'.repeat(2 ** 20 + 1));
   new AppLog(path).write('first launch');

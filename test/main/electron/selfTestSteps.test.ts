@@ -1,9 +1,8 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runSteps } from '../../../src/main/electron/selfTestSteps';
+import { folderForTest } from '../../folders';
 
 /** Runs the self-test's steps on a lab that does at once what it is asked, except for `fault`. */
 async function selfTest(fault?: string): Promise<string> {
@@ -45,8 +44,7 @@ async function selfTest(fault?: string): Promise<string> {
     followExport: () => saved,
     listScenarios: () => ({ scenarios: fault === 'the scenarios are missing' ? [] : [{}] }),
   };
-  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-steps-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = folderForTest();
   const path = join(folder, 'export.csv');
   writeFileSync(path, `max_timer_late_ms\n1\n${fault === 'the export lacks a trial' ? '' : '3\n'}`);
   const state = fault === 'the export cannot be saved' ? 'failed' : 'completed';

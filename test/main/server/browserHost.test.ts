@@ -1,8 +1,7 @@
 import { once } from 'node:events';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { createServer, request, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { createBirpc } from 'birpc';
@@ -14,13 +13,14 @@ import { startBrowserHost, type BrowserHost } from '../../../src/main/server/bro
 import { decodeMessage, encodeMessage } from '../../../src/shared/contract/bridge';
 import type { LabApi, LabFrame, WindowApi } from '../../../src/shared/contract/contract';
 import { emptyFrame, FakeLab } from '../../service/fakeLab';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 let lab: FakeLab;
 let host: BrowserHost;
 
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-server-'));
+  folder = folderForTest();
   await mkdir(join(folder, 'renderer/assets'), { recursive: true });
   await writeFile(join(folder, 'renderer/index.html'), '<!doctype html><title>Raft Lab</title>');
   await writeFile(join(folder, 'renderer/assets/index.js'), 'export {};');
@@ -31,7 +31,6 @@ beforeEach(async () => {
 
 afterEach(async () => {
   await host.close();
-  await rm(folder, { recursive: true });
 });
 
 interface Answer {

@@ -1,21 +1,20 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Entry, LoggedState, Persist, Snapshot } from '../../../src/node/raft/types';
 import { openWal, type RecoveredWal } from '../../../src/node/storage/wal';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 let path: string;
 const open: RecoveredWal['wal'][] = [];
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'raft-lab-compaction-'));
+  folder = folderForTest();
   path = join(folder, 'node.wal');
 });
 afterEach(async () => {
   await Promise.all(open.splice(0).map((wal) => wal.close()));
-  rmSync(folder, { recursive: true });
 });
 
 const entry = (term: number, byte: number): Entry => ({ term, command: Buffer.of(byte) });

@@ -1,5 +1,4 @@
-import { closeSync, ftruncateSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -15,22 +14,21 @@ import {
 } from '../../../src/node/storage/record';
 import { recover, type Recovery } from '../../../src/node/storage/recovery';
 import { LOG_START } from '../../../src/node/raft/log';
+import { folderForSuite } from '../../folders';
 import { DOZEN, persistSequences, stateAfter } from './persists';
 
 const loggedAfter = (persists: readonly Persist[]) => ({ ...stateAfter(persists), base: LOG_START });
 
-let folder: string;
+const folder = folderForSuite();
 let path: string;
 let fd: number;
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'raft-lab-recovery-'));
   path = join(folder, 'node.wal');
   fd = openSync(path, 'w+');
 });
 afterAll(() => {
   closeSync(fd);
-  rmSync(folder, { recursive: true });
 });
 
 const records = (persists: readonly Persist[]) => persists.map((persist, i) => encodeRecord(persist, i + 1));

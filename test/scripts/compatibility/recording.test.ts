@@ -1,18 +1,18 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { release, tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
+import { release } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { neutralise, privateWordsIn } from '../../../scripts/compatibility/privacy.mjs';
 import { settingsToRecord } from '../../../scripts/compatibility/recordSet.mjs';
 import { inputsOf, releasedSets } from '../../../scripts/compatibility/sets.mjs';
 import { preferencesSchema } from '../../../src/shared/contract/preferences';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-recording-'));
+beforeEach(() => {
+  folder = folderForTest();
 });
-afterEach(() => rm(folder, { recursive: true }));
 
 it('the released sets are numbered without a gap', () => {
   const names = releasedSets().map(({ name }) => name);

@@ -1,7 +1,7 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { homedir, tmpdir } from 'node:os';
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { labBackend } from '../../../src/main/backend';
 import { LabService } from '../../../src/service/labService';
 import { programsFile, programsPath } from '../../../src/service/preferences/programsFile';
@@ -9,6 +9,7 @@ import { absolutePathOf } from '../../../src/service/preferences/typedPath';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { needs } from '../../needs';
+import { folderForTest } from '../../folders';
 
 it('a typed path may start with ~, and must not be relative', () => {
   expect(absolutePathOf('~/bin/etcd')).toBe(join(homedir(), 'bin', 'etcd'));
@@ -41,12 +42,11 @@ describe('a chosen program', needs('POSIX'), () => {
     JSON.parse(await readFile(join(folder, 'own', 'programs.json'), 'utf8')) as unknown;
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'raft-lab-programs-'));
+    folder = folderForTest();
     path = join(folder, 'my etcd');
     await writeFile(path, '#!/bin/sh\necho "etcd Version: 9.9.9"\n', { mode: 0o755 });
     await api().chooseProgram({ system: 'etcd', path });
   });
-  afterEach(() => rm(folder, { recursive: true }));
 
   it('is stored until the choice is cleared', async () => {
     expect(await stored()).toEqual({ format: 1, programs: { etcd: path } });

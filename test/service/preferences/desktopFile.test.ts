@@ -1,25 +1,24 @@
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DesktopFile } from '../../../src/service/preferences/desktopFile';
 import { userDataFolder } from '../../../src/service/preferences/userDataFolder';
 import { raftLab } from '../../main/cli/raftLab';
+import { folderForTest } from '../../folders';
 
 let home: string;
 let userData: string;
 let problems: string[];
 
 beforeEach(async () => {
-  home = await mkdtemp(join(tmpdir(), 'raft-lab-desktop-file-'));
+  home = folderForTest();
   for (const name of ['HOME', 'APPDATA', 'XDG_CONFIG_HOME']) vi.stubEnv(name, home);
   userData = userDataFolder(process.platform, process.env, home);
   await mkdir(userData, { recursive: true });
   problems = [];
 });
-afterEach(async () => {
+afterEach(() => {
   vi.unstubAllEnvs();
-  await rm(home, { recursive: true });
 });
 
 async function change(state): Promise<void> {

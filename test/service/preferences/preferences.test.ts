@@ -1,20 +1,19 @@
-import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { readAbout, writeAbout } from '../../../src/lab/runs/about';
 import { listRuns } from '../../../src/lab/runs/library';
 import { settingsFile } from '../../../src/service/preferences/settingsFile';
 import { StoredPreferences } from '../../../src/service/preferences/storedPreferences';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 let alerts: string[];
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-settings-'));
+beforeEach(() => {
+  folder = folderForTest();
   alerts = [];
 });
-afterEach(() => rm(folder, { recursive: true, force: true }));
 
 const open = () => new StoredPreferences(settingsFile(folder), (message) => alerts.push(message));
 const put = (text: string) => writeFile(join(folder, 'settings.json'), text);

@@ -1,13 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Findings } from '../../../src/shared/diagnosis/findings';
 import { replayFile } from '../../../src/shared/diagnosis/replayFile';
 import { parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellOf, gridSize } from '../../../src/shared/sweep/grid';
 import { diagnosisOf, election, findingsOf, stalled } from '../../tools/diagnose/findings';
 import { raftLab } from '../../main/cli/raftLab';
+import { folderForTest } from '../../folders';
 
 const withSettings = (
   heartbeatMs: number,
@@ -30,10 +30,7 @@ function cellsOnEtcd(findings: Findings): string[] {
 }
 
 it('in a simulated replay every stall deposes the leader, but none with the advised settings', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-replay-'));
-  onTestFinished(() => {
-    rmSync(folder, { recursive: true });
-  });
+  const folder = folderForTest();
   const path = join(folder, 'replay.yaml');
   writeFileSync(
     path,

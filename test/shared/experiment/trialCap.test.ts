@@ -1,22 +1,16 @@
 // @module-tag slow
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { measureWords } from '../../../src/lab/report/measureCommand';
 import { loadSweep } from '../../../src/lab/sweep/library';
 import { planCells, planNewSweep } from '../../../src/lab/sweep/plan';
 import { whyCapIsTooShort } from '../../../src/shared/experiment/trialCap';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { experimentIn, raftLab, sweepIn } from '../../main/cli/raftLab';
+import { folderForTest } from '../../folders';
 
 const LONG = '--election-timeout 31000-31050';
-
-async function scratch() {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-cap-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  return folder;
-}
 
 describe('a time cap that nobody entered', () => {
   it.each([
@@ -45,7 +39,7 @@ describe('a time cap that nobody entered', () => {
   });
 
   it('follows a flag that overrides a sweep file', async () => {
-    const folder = await scratch();
+    const folder = folderForTest();
     const file = join(folder, 'sweep.yaml');
     await writeFile(file, '{ base: { engine: simulation }, axes: [{ parameter: nodes, values: "3" }] }');
     const { out } = await raftLab(`sweep ${LONG} --trials 5 --json --out`, folder, file);
@@ -83,12 +77,12 @@ describe('a time cap that is too short for the first election', () => {
     'sweep --engine simulation --vary trial-cap=1000,100',
     'sweep --trial-cap 500 --vary election-timeout=150-300,150-600',
   ])('is refused: %s', async (line) => {
-    const { code, err } = await raftLab(`${line} --out`, await scratch());
+    const { code, err } = await raftLab(`${line} --out`, folderForTest());
     expect([code, err]).toEqual([2, expect.stringMatching(/would cut off the first election.*--trial-cap/)]);
   });
 
   it('is refused when a file is run, but not when it is read', async () => {
-    const folder = await scratch();
+    const folder = folderForTest();
     const file = join(folder, 'short.yaml');
     await writeFile(file, 'trialCapMs: 100');
     expect(await raftLab('run --out', folder, file)).toMatchObject({
@@ -105,7 +99,7 @@ describe('a time cap that is too short for the first election', () => {
 it('a run whose elections mostly outlast the cap decides nothing, and says why', async () => {
   const line =
     'measure --engine simulation --latency 15 --election-timeout 150-600 --loss 50% --pre-vote --trial-cap 700 --target 5% --json --out';
-  const { code, out, err } = await raftLab(line, await scratch());
+  const { code, out, err } = await raftLab(line, folderForTest());
   const { trials, splitVoteRate, target } = JSON.parse(out);
   expect({ code, value: splitVoteRate.value, verdict: target.verdict }).toEqual({
     code: 1,

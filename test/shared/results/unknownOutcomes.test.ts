@@ -1,7 +1,6 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
 import { listRuns, loadRun } from '../../../src/lab/runs/library';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
@@ -15,6 +14,7 @@ import { endsTest, verdictOn } from '../../../src/shared/results/target';
 import { splitVoteRateOf } from '../../../src/shared/results/unknownOutcomes';
 import { parseLimit } from '../../../src/terminal/flags/limit';
 import { CAPPED, trialWith } from '../../lab/trial/trials';
+import { folderForTest } from '../../folders';
 
 /** Returns `all` trials: `split` with a split vote, `unknown` capped without one, and the others recovered at once. */
 function trialsWith(all: number, split: number, unknown: number) {
@@ -24,12 +24,6 @@ function trialsWith(all: number, split: number, unknown: number) {
 }
 
 const summaryOf = (...counts: Parameters<typeof trialsWith>) => summarise(trialsWith(...counts), null);
-
-async function runsFolder() {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-unknown-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  return folder;
-}
 
 async function stored(folder: string, name: string, trials: ReturnType<typeof trialsWith>) {
   const experiment = experimentSchema.parse({ name, trials: trials.length, trialCapMs: 100 });
@@ -115,7 +109,7 @@ describe('trials that were capped before a split vote was seen', () => {
   it('make no difference between two rates', async () => {
     expect(hasHigherRate({ successes: 50, n: 500 }, { successes: 0, n: 500 })).toBe(true);
     expect(hasHigherRate({ successes: 50, n: 500 }, { successes: 0, n: 500, unknown: 50 })).toBe(false);
-    const folder = await runsFolder();
+    const folder = folderForTest();
     const { runId: baseline } = await stored(folder, 'base', trialsWith(1000, 150, 0));
     const differs = async (name: string, split: number, unknown: number) => {
       const { runId } = await stored(folder, name, trialsWith(1000, split, unknown));
@@ -136,7 +130,7 @@ describe('trials that were capped before a split vote was seen', () => {
   it.each([100, 10_000])(
     'are recounted in a stored run of %i that took them for no split vote',
     async (all) => {
-      const folder = await runsFolder();
+      const folder = folderForTest();
       const run = await stored(folder, 'old', trialsWith(all, 0, all));
       for (const name of all === 100 ? ['summary.json'] : ['summary.json', 'digest.bin']) {
         const path = join(run.folder, name);

@@ -1,15 +1,15 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Advisor } from '../../../src/tools/advisor/advisor';
 import type { AdviceRequest } from '../../../src/shared/predict/advice';
 import { NO_DELAY } from '../../../src/shared/delays/distribution';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 let advisor: Advisor;
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-advisor-'));
+  folder = folderForTest();
   const mute = join(folder, 'worker.mjs');
   await writeFile(
     mute,
@@ -19,7 +19,6 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await advisor.stop();
-  await rm(folder, { recursive: true });
 });
 
 const REQUEST: AdviceRequest = {

@@ -1,14 +1,11 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { SafetyChecker } from '../../../src/lab/safety/safetyChecker';
+import { folderForSuite } from '../../folders';
 import { raftLab } from '../../main/cli/raftLab';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-lab-check-'));
-afterAll(() => {
-  rmSync(folder, { recursive: true });
-});
+const folder = folderForSuite();
 
 function saved(name: string, text: string): string {
   const path = join(folder, name);

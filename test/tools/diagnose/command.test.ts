@@ -1,21 +1,12 @@
-import {
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
 import { parseSweep } from '../../../src/shared/sweep/experimentFile';
+import { folderForSuite } from '../../folders';
 import { requireWellFormed } from '../../markup';
 import { raftLab } from '../../main/cli/raftLab';
 import { copyRun } from '../../lab/runs/copiedRuns';
@@ -26,10 +17,7 @@ const incident = (name: string): string =>
 const SLOW_DISK = incident('etcd-17');
 const logOf = (member: string): Buffer => readFileSync(join(SLOW_DISK, `${member}.log`));
 
-const root = mkdtempSync(join(tmpdir(), 'raft-lab-diagnose-'));
-afterAll(() => {
-  rmSync(root, { recursive: true });
-});
+const root = folderForSuite();
 afterEach(() => {
   vi.restoreAllMocks();
 });

@@ -1,9 +1,9 @@
 // @module-tag slow
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { raftLab } from '../../main/cli/raftLab';
+import { folderForTest } from '../../folders';
 import { asFiles, HARD_INCIDENTS, INCIDENTS, linesOf, type Incident, type Logs } from './incidents';
 
 /** The output of `docker compose logs`, saved on Windows. */
@@ -15,8 +15,7 @@ function asComposeLog(logs: Incident['logs']) {
 }
 
 async function diagnose(files: Logs) {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-incident-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = folderForTest();
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
   const paths = Object.keys(files).map((name) => join(folder, name));
   const { code, out, err } = await raftLab('diagnose --json', ...paths);

@@ -1,20 +1,17 @@
 // @module-tag slow
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { raftLab, type Said } from '../../main/cli/raftLab';
+import { folderForTest } from '../../folders';
 
 /** Keeps its results in the test's folder. */
 const reproduce = (line: string, ...more: string[]): Promise<Said> =>
   raftLab(`reproduce ${line}`, ...more, '--out', folder);
 
 let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-reproduce-'));
-});
-afterEach(async () => {
-  await rm(folder, { recursive: true });
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 async function keptCsv(name: string): Promise<string[]> {

@@ -1,7 +1,5 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { figure16Rows } from '../../../src/shared/reference/referenceRows';
@@ -11,6 +9,7 @@ import {
   type LineDowntimes,
 } from '../../../src/tools/reproduce/figure16';
 import { reproduceFigure16 } from '../../../src/tools/reproduce/runFigure16';
+import { folderForTest } from '../../folders';
 import { FakeNodes } from '../../lab/fakeNodes';
 import { FIGURE_16_LINES, type Figure16Line } from '../../../src/shared/reference/figure16';
 import { listRuns } from '../../../src/lab/runs/library';
@@ -220,59 +219,51 @@ describe('for Figure 16 on real nodes,', () => {
 
 describe('reproducing the whole figure', () => {
   it('saves a run per line and a CSV of our results beside the published ones', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-fig16-'));
-    try {
-      const comparisons = await reproduceFigure16({
-        lines: FIGURE_16_LINES,
-        engine: 'simulation',
-        spawner: new FakeNodes(),
-        trials: 3,
-        seed: 2,
-        signal: new AbortController().signal,
-        folder,
-        version: '1.2.3',
-        onProgress: () => undefined,
-      });
-      expect(comparisons.map(({ line, trials }) => [nameOf(line), trials])).toEqual(
-        FIGURE_16_LINES.map((line) => [nameOf(line), 3]),
-      );
-      const runs = await listRuns(folder);
-      expect(runs.map(({ name }) => name).toSorted()).toEqual(
-        FIGURE_16_LINES.map((line) => `figure-16 ${nameOf(line)}`).toSorted(),
-      );
-      const [header, ...rows] = figure16Rows(comparisons);
-      expect(header).toContain('relative_difference');
-      expect(rows).toHaveLength(10 * 11);
-      const [engine, min, max, statistic, n, publishedMs, trials, clean, oursMs, difference] =
-        rows[4]! as number[];
-      expect([engine, min, max, statistic]).toEqual(['simulation', 150, 150, 'p50']);
-      expect([n, publishedMs, trials, clean]).toEqual([100, 40882.28, 3, 3]);
-      expect(oursMs! / publishedMs! - 1).toBeCloseTo(difference!, 5);
-    } finally {
-      await rm(folder, { recursive: true });
-    }
+    const folder = folderForTest();
+    const comparisons = await reproduceFigure16({
+      lines: FIGURE_16_LINES,
+      engine: 'simulation',
+      spawner: new FakeNodes(),
+      trials: 3,
+      seed: 2,
+      signal: new AbortController().signal,
+      folder,
+      version: '1.2.3',
+      onProgress: () => undefined,
+    });
+    expect(comparisons.map(({ line, trials }) => [nameOf(line), trials])).toEqual(
+      FIGURE_16_LINES.map((line) => [nameOf(line), 3]),
+    );
+    const runs = await listRuns(folder);
+    expect(runs.map(({ name }) => name).toSorted()).toEqual(
+      FIGURE_16_LINES.map((line) => `figure-16 ${nameOf(line)}`).toSorted(),
+    );
+    const [header, ...rows] = figure16Rows(comparisons);
+    expect(header).toContain('relative_difference');
+    expect(rows).toHaveLength(10 * 11);
+    const [engine, min, max, statistic, n, publishedMs, trials, clean, oursMs, difference] =
+      rows[4]! as number[];
+    expect([engine, min, max, statistic]).toEqual(['simulation', 150, 150, 'p50']);
+    expect([n, publishedMs, trials, clean]).toEqual([100, 40882.28, 3, 3]);
+    expect(oursMs! / publishedMs! - 1).toBeCloseTo(difference!, 5);
   });
 
   it('compares the completed part when stopped', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-fig16-'));
+    const folder = folderForTest();
     const stop = new AbortController();
-    try {
-      const comparisons = await reproduceFigure16({
-        lines: FIGURE_16_LINES,
-        engine: 'simulation',
-        spawner: new FakeNodes(),
-        trials: 10,
-        seed: 1,
-        signal: stop.signal,
-        folder,
-        version: '1.2.3',
-        onProgress: ({ line }) => {
-          if (nameOf(line) === '150-155') stop.abort();
-        },
-      });
-      expect(comparisons.map(({ line }) => nameOf(line))).toEqual(['150-150', '150-151']);
-    } finally {
-      await rm(folder, { recursive: true });
-    }
+    const comparisons = await reproduceFigure16({
+      lines: FIGURE_16_LINES,
+      engine: 'simulation',
+      spawner: new FakeNodes(),
+      trials: 10,
+      seed: 1,
+      signal: stop.signal,
+      folder,
+      version: '1.2.3',
+      onProgress: ({ line }) => {
+        if (nameOf(line) === '150-155') stop.abort();
+      },
+    });
+    expect(comparisons.map(({ line }) => nameOf(line))).toEqual(['150-150', '150-151']);
   });
 });

@@ -1,19 +1,15 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { ScenarioProgress } from '../../../src/shared/scenario/progress';
 import type { ScenarioInfo } from '../../../src/shared/scenario/scenarioInfo';
 import { raftLab } from '../../main/cli/raftLab';
+import { folderForTest } from '../../folders';
 
 let folder: string;
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'raft-lab-test-'));
-});
-
-afterEach(async () => {
-  await rm(folder, { recursive: true, force: true });
+beforeEach(() => {
+  folder = folderForTest();
 });
 
 async function file(steps: string): Promise<string> {

@@ -1,8 +1,7 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer, rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
@@ -14,19 +13,19 @@ import { SweepMachines } from '../../../src/service/jobs/sweepMachines';
 import { openQueue } from '../../../src/tools/workers/openQueue';
 import { VERSION } from '../../../src/service/version';
 import { parseQueueAddress } from '../../../src/shared/sweep/queueAddress';
+import { folderForSuite } from '../../folders';
 import { raftLab } from '../../main/cli/raftLab';
 import { startRedis, type RedisServer } from '../../redisServer';
 import { needs } from '../../needs';
 
 describe('a queue with TLS and its own certificate', needs('redis-server'), () => {
-  let folder: string;
+  const folder = folderForSuite();
   let redis: RedisServer;
   let address: string;
   let certificate: string;
   let key: string;
 
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'raft-lab-tls-'));
     [certificate, key] = [join(folder, 'queue.crt'), join(folder, 'queue.key')];
     // The recipe of docs/machines.md.
     const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=queue -addext subjectAltName=DNS:localhost';
@@ -38,7 +37,6 @@ describe('a queue with TLS and its own certificate', needs('redis-server'), () =
   });
   afterAll(async () => {
     await redis.stop();
-    await rm(folder, { recursive: true });
   });
 
   it('carries a sweep when both sides have the CA file', async () => {
