@@ -1,4 +1,5 @@
 import { vi } from 'vitest';
+import { INITIAL_STATUS } from '../../src/lab/cluster/nodeHandle';
 import {
   dropReasonSchema,
   type DropReason,
@@ -162,18 +163,7 @@ export class FakeNodes implements Spawner {
 /** One scripted process. */
 export class FakeNode implements ForkedProcess {
   config: StartConfig | null = null;
-  status: NodeStatus = {
-    role: 'follower',
-    currentTerm: 0,
-    votedFor: null,
-    leader: null,
-    commitIndex: 0,
-    lastLogIndex: 0,
-    electionFromMs: null,
-    electionDeadlineMs: null,
-    votesGranted: [],
-    lostElection: false,
-  };
+  status = INITIAL_STATUS;
   gone = false;
   paused = false;
   /** None of its messages leaves. */

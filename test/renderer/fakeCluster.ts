@@ -1,8 +1,9 @@
+import { kindOf } from '../../src/node/transport/outbound';
 import type { Action } from '../../src/shared/cluster/action';
 import type { ClusterSnapshot, LinkSnapshot, NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import type { StampedFact } from '../../src/shared/cluster/facts';
-import type { MessageKind, MessageTrace } from '../../src/shared/cluster/control/toLab';
+import type { MessageTrace } from '../../src/shared/cluster/control/toLab';
 import { medianOf } from '../../src/shared/delays/delayTail';
 import { formatDistribution, type Distribution } from '../../src/shared/delays/distribution';
 import { nodeLetter, serverIds, type NodeId } from '../../src/shared/basics/ids';
@@ -480,26 +481,5 @@ export class FakeCluster {
       lostElection: core.lostElection,
       ...(this.leader?.core.configuration.learners.includes(node.id) && { isLearner: true }),
     };
-  }
-}
-
-function kindOf(message: Message): MessageKind {
-  switch (message.type) {
-    case 'RequestVote':
-      return message.preVote ? 'preVote' : 'requestVote';
-    case 'RequestVoteReply':
-      return message.voteGranted ? 'voteGranted' : 'voteRefused';
-    case 'AppendEntries':
-      return message.entries.length === 0 ? 'heartbeat' : 'append';
-    case 'AppendEntriesReply':
-      return message.success ? 'appendOk' : 'appendRefused';
-    case 'InstallSnapshot':
-      return 'snapshot';
-    case 'InstallSnapshotReply':
-      return 'snapshotOk';
-    case 'TimeoutNow':
-      return 'timeoutNow';
-    case 'TransferRequest':
-      return 'transferRequest';
   }
 }

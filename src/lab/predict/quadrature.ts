@@ -1,5 +1,6 @@
 import { sumSimple as sum } from 'simple-statistics';
 import { normalTail } from '../../shared/delays/delayTail';
+import { bisect } from '../statistics/bisect';
 
 /** Probabilities below this value are not calculated accurately, since no goal is that strict. */
 export const NEGLIGIBLE = 1e-30;
@@ -71,13 +72,7 @@ function cellOf(from: number, to: number, first: number, last: number): Cell {
 
 /** The least value between 0 and `high` at which a distribution function reaches `share`, by bisection. */
 export function quantileOf(shareUpTo: (value: number) => number, share: number, high: number): number {
-  let [below, above] = [0, high];
-  for (let i = 0; i < HALVINGS; i++) {
-    const middle = (below + above) / 2;
-    if (shareUpTo(middle) < share) below = middle;
-    else above = middle;
-  }
-  return above;
+  return bisect((value) => shareUpTo(value) < share, high, HALVINGS);
 }
 
 const NORMAL_SCORES = Array.from({ length: 13 }, (_, i) => 0.75 * (i - 7));

@@ -1,6 +1,7 @@
 import type { Proportion } from '../../shared/basics/estimates';
 import { wilson } from '../../shared/basics/proportion';
 import { normalQuantile } from '../../shared/delays/delayTail';
+import { bisect } from './bisect';
 
 /** If there are more successes and more failures than this, normal approximations replace the exact interval. */
 export const EXACT_UP_TO = 100;
@@ -40,14 +41,8 @@ export function oddsInterval(
 
 /** Returns the odds p / (1 − p) at which a Binomial(n, p) variable is at most `most` with the given probability. */
 function oddsWithTail(most: number, n: number, probability: number): number {
-  let low = 0;
-  let high = 1;
-  for (let halvings = 0; halvings < 60; halvings++) {
-    const middle = (low + high) / 2;
-    if (atMost(most, n, middle) > probability) low = middle;
-    else high = middle;
-  }
-  return high / (1 - high);
+  const p = bisect((share) => atMost(most, n, share) > probability, 1);
+  return p / (1 - p);
 }
 
 /** Returns the binomial CDF: the probability of at most `most` successes in `n` trials with probability `share`. */

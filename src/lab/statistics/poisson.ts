@@ -1,5 +1,6 @@
 import { gammaln } from 'simple-statistics';
 import { Z_95 } from '../../shared/basics/proportion';
+import { bisect } from './bisect';
 
 /** The interval is exact up to this many events; beyond, Byar's approximation differs by less than 0.1%. */
 const EXACT_UP_TO = 100;
@@ -18,14 +19,7 @@ export function poissonInterval(events: number): { readonly low: number; readonl
 
 /** The mean at which a Poisson variable is `most` or less with the given probability. */
 function meanWithTail(most: number, probability: number): number {
-  let low = 0;
-  let high = 2 * most + 20;
-  for (let halvings = 0; halvings < 60; halvings++) {
-    const middle = (low + high) / 2;
-    if (atMost(most, middle) > probability) low = middle;
-    else high = middle;
-  }
-  return high;
+  return bisect((mean) => atMost(most, mean) > probability, 2 * most + 20);
 }
 
 function atMost(most: number, mean: number): number {

@@ -1,3 +1,5 @@
+import { firstIndex } from './histogram';
+
 /** This file compares pinged hosts in three respects: the median round trip, the share of slow replies, and loss. */
 
 interface Frequency {
@@ -79,13 +81,8 @@ function isWorseInAny(a: HostFigures, b: HostFigures, { medianMs, slowMs, errors
 }
 
 function slowerThan(ms: number, { sortedMs }: HostFigures): Frequency {
-  let [low, high] = [0, sortedMs.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((sortedMs[middle] ?? 0) > ms) high = middle;
-    else low = middle + 1;
-  }
-  return { count: sortedMs.length - low, of: sortedMs.length };
+  const first = firstIndex(sortedMs.length, (at) => (sortedMs[at] ?? 0) > ms);
+  return { count: sortedMs.length - first, of: sortedMs.length };
 }
 
 /** A two-proportion z-test, which also requires a difference of some size. */

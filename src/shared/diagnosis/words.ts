@@ -1,4 +1,5 @@
 import { capitalised, count, duration, inSeries, plural, rangeInWords, UNKNOWN } from '../basics/format';
+import { groupBy } from '../basics/groupBy';
 import { majorityOf } from '../basics/ids';
 import { plainLine } from '../basics/plainLine';
 import { NO_LOST_HEARTBEAT } from '../predict/adviceFigures';
@@ -124,15 +125,9 @@ export function lacksMajority(findings: Findings): boolean {
 
 /** Groups non-startup elections by cause, with slow disks and handovers apart. Largest first, unexplained last. */
 export function incidentGroups(findings: Pick<Findings, 'elections'>): Election[][] {
-  const groups = new Map<string, Election[]>();
   const incidents = incidentsOf(findings);
-  for (const election of CAUSES.flatMap((cause) => incidents.filter((one) => one.cause === cause))) {
-    const key = accountShown(election)?.what ?? causeInWords(election);
-    groups
-      .set(key, groups.get(key) ?? [])
-      .get(key)
-      ?.push(election);
-  }
+  const byCause = CAUSES.flatMap((cause) => incidents.filter((one) => one.cause === cause));
+  const groups = groupBy(byCause, (election) => accountShown(election)?.what ?? causeInWords(election));
   const size = ([key, group]: [string, Election[]]): number =>
     key === CAUSE_LABELS.unknown ? 0 : group.length;
   return [...groups].sort((a, b) => size(b) - size(a)).map(([, group]) => group);

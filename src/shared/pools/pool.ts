@@ -1,3 +1,4 @@
+import { groupBy } from '../basics/groupBy';
 import type { PooledTrials } from '../results/runs/run';
 import { plural } from '../basics/format';
 import { canonical, same } from '../basics/same';
@@ -45,11 +46,7 @@ export function poolsOf(
   runningIds: readonly string[],
   read: ReadonlyMap<string, PooledTrials | null>,
 ): Pool[] {
-  const groups = new Map<string, Result[]>();
-  for (const result of results) {
-    const key = runningIds.includes(result.id) ? result.id : groupOf(result);
-    groups.set(key, [...(groups.get(key) ?? []), result]);
-  }
+  const groups = groupBy(results, (result) => (runningIds.includes(result.id) ? result.id : groupOf(result)));
   return [...groups.values()].flatMap((group) => {
     const superseded = group.every(needsRepeat) ? [] : group.filter(needsRepeat);
     // Count each seed once: runs with the same seed draw the same timeouts, so they are not independent samples.

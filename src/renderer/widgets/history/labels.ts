@@ -1,3 +1,4 @@
+import { cached } from '../../../shared/basics/cache';
 import { TYPE_PX } from '../ui/typeScale';
 
 export interface Interval {
@@ -28,15 +29,12 @@ const WIDTHS: readonly (readonly [RegExp, number])[] = [
 ];
 const USUAL_WIDTH = 0.6;
 const knownWidths = new Map<string, number>();
+const widthOf = (character: string): number =>
+  WIDTHS.find(([kind]) => kind.test(character))?.[1] ?? USUAL_WIDTH;
 
 export function textWidth(text: string, sizePx: number = TYPE_PX.small): number {
   let em = 0;
-  for (const character of text) {
-    const width =
-      knownWidths.get(character) ?? WIDTHS.find(([kind]) => kind.test(character))?.[1] ?? USUAL_WIDTH;
-    knownWidths.set(character, width);
-    em += width;
-  }
+  for (const character of text) em += cached(knownWidths, character, widthOf);
   return em * sizePx;
 }
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../shared/basics/groupBy';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { FactOf } from '../../../shared/cluster/facts';
 import { votedFor } from '../../state/cluster/voteRefusals';
@@ -17,12 +18,7 @@ type Evidence = Pick<TrialTrace, 'facts' | 'disturbances'>;
 
 /** Explains why a candidate lacked these servers' votes, e.g. "C and D voted for themselves; A had crashed". */
 export function missingVotes(trace: Evidence, candidacy: Candidacy, missing: readonly NodeId[]): string {
-  const byReason = new Map<string, NodeId[]>();
-  for (const voter of missing) {
-    const why = reasonOf(trace, candidacy, voter);
-    byReason.set(why, [...(byReason.get(why) ?? []), voter]);
-  }
-  return [...byReason]
+  return [...groupBy(missing, (voter) => reasonOf(trace, candidacy, voter))]
     .map(([why, voters]) => {
       const did = voters.length > 1 ? why.replace('itself', 'themselves') : why;
       return `${inSeries(voters.map((id) => nodeLetter(id)))} ${did}`;

@@ -1,3 +1,4 @@
+import { cached } from '../../../shared/basics/cache';
 import { LabError } from '../../../shared/basics/errors';
 import { checkSize } from '../../../shared/basics/limits';
 import { same } from '../../../shared/basics/same';
@@ -79,9 +80,7 @@ function readServers(
   const all = serversAmong(id, hosts, setsTiming).map(({ name, layers, shared }) => {
     const key = JSON.stringify([layers, shared]);
     spend([key]);
-    const own = known.get(key) ?? read(text, [...layers, shared]);
-    known.set(key, own);
-    return { ...own, name };
+    return { ...cached(known, key, () => read(text, [...layers, shared])), name };
   });
   const servers = all.filter((server) => 'setting' in server);
   const refused = all.find((server) => 'problem' in server);

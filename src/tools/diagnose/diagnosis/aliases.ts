@@ -1,5 +1,5 @@
+import { groupBy } from '../../../shared/basics/groupBy';
 import { FIRST_EPHEMERAL_PORT } from '../logs/dialect';
-import { groupBy } from './groupBy';
 
 /** Matches aliases that identify no member: redacted values and wildcard addresses. */
 const NOT_UNIQUE = /xx|x\.x|\*|<|0\.0\.0\.0|\[::\]|redacted/i;

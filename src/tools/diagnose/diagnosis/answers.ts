@@ -1,7 +1,7 @@
 import { inSeries } from '../../../shared/basics/format';
+import { groupBy } from '../../../shared/basics/groupBy';
 import { downRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, type Cluster } from './episode';
-import { groupBy } from './groupBy';
 import { factIn, is, isAnswer, sinceLastLeader, sinceLastStart, type EventOf } from './events';
 import type { LogEvent, Member } from './member';
 import { byPeer, failuresInWords, isRefused, isRejected } from './unreachable';

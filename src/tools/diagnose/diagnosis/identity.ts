@@ -1,7 +1,7 @@
+import { groupBy } from '../../../shared/basics/groupBy';
 import { TRAITS } from '../systemTraits';
 import { Aliases, isAnonymous, kindsOf, type AliasGroup } from './aliases';
 import { NEARBY_MS } from './episode';
-import { groupBy } from './groupBy';
 import { placeAfter } from './member';
 import { mentionsIn, type Mention } from './mentions';
 import { DISORDER_MS, type StreamLines } from './streamLines';

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../shared/basics/ids';
+import { firstIndex } from '../../../shared/delays/histogram';
 import type { QuotedLine } from '../../../shared/diagnosis/findings';
 import type { Sign } from '../logs/dialect';
 import type { KeptLine } from '../logs/logStream';
@@ -67,13 +68,7 @@ export function mayHaveLog(member: Member, members: readonly Member[]): boolean 
 
 /** Returns the index of the first event after `ms`, by binary search. `events` must be in time order. */
 export function placeAfter(events: readonly { readonly atMs: number }[], ms: number): number {
-  let [low, high] = [0, events.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((events[middle]?.atMs ?? Infinity) <= ms) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndex(events.length, (at) => (events[at]?.atMs ?? Infinity) > ms);
 }
 
 /** Returns the member's events in the interval (`fromMs`, `toMs`]. */

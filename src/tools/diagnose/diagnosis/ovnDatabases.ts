@@ -1,8 +1,8 @@
 import { LabError } from '../../../shared/basics/errors';
 import { inSeries } from '../../../shared/basics/format';
+import { groupBy } from '../../../shared/basics/groupBy';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { LogStream } from '../logs/logStream';
-import { groupBy } from './groupBy';
 
 const DATABASE = /(?<![a-z\d])(?:ovn)?(ic[-_]?)?(?:([ns])b(?:db)?|(north|south)bound)(?![a-z])/i;
 const MOST_NAMED = 3;

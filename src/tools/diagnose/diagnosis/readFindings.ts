@@ -1,4 +1,5 @@
 import { inSeries } from '../../../shared/basics/format';
+import { groupBy } from '../../../shared/basics/groupBy';
 import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
 import type { DiagnoseSettings } from '../../../shared/diagnosis/diagnosis';
 import type { Findings, LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
@@ -10,7 +11,6 @@ import { isOwnExport } from '../logs/ownExports';
 import { sumOf } from '../lists';
 import { findingsIn } from './findingsIn';
 import { unknownFormat } from './unknownFormat';
-import { groupBy } from './groupBy';
 
 export type LogSources = Iterable<LogSource> | AsyncIterable<LogSource>;
 

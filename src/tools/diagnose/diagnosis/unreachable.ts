@@ -1,8 +1,8 @@
 import { inSeries } from '../../../shared/basics/format';
+import { groupBy } from '../../../shared/basics/groupBy';
 import type { UnreachableMember } from '../../../shared/diagnosis/findings';
 import { REJECTION } from '../logs/errorWordings';
 import { RETRY_MS } from './complaints';
-import { groupBy } from './groupBy';
 import { is, isTimeout, leaderIn, termOf, type EventOf } from './events';
 import { quoted, type LogEvent, type Member } from './member';
 import { isOutdated } from './presence';

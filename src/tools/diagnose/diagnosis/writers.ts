@@ -1,6 +1,6 @@
+import { groupBy } from '../../../shared/basics/groupBy';
 import { isAboutOther, type Sign } from '../logs/dialect';
 import type { AliasGroup, Aliases } from './aliases';
-import { groupBy } from './groupBy';
 import { DISORDER_MS, type ReadLine, type StreamLines } from './streamLines';
 
 /** The lines of one log stream that a single member wrote. */
