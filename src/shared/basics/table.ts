@@ -15,6 +15,7 @@ const LINES_LOOKED_AT = 50;
 const MAX_QUOTES = 1_000_000;
 const DELIMITERS = [';', '\t', '|'] as const;
 const EMPHASIS = /(?<![\p{L}\p{N}])(\*{1,3}|_{1,3}|`)([^\s*].{0,200}?)\1(?![\p{L}\p{N}](?<=_.))/gu;
+const LINK_OR_TAG = /\[([^[\]]{1,200})\]\([^\s()]{0,500}[/#][^\s()]{0,500}\)|<\/?(?:b|i|strong|em|code)>/gi;
 
 /**
  * Detects a table's column separator. A space counts only after a quoted cell, as R writes it. The comma is the last
@@ -81,9 +82,9 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   return rows;
 }
 
-/** Removes Markdown's bold, italics and code marks from a cell. Underscores within a word stay. */
+/** Removes Markdown's bold, italics, code marks and link targets from a cell. Underscores within a word stay. */
 export function withoutEmphasis(cell: string): string {
-  return cell.replaceAll(EMPHASIS, (_all, _mark, inner: string) => withoutEmphasis(inner));
+  return cell.replaceAll(LINK_OR_TAG, '$1').replaceAll(EMPHASIS, (_all, _mark, inner: string) => withoutEmphasis(inner));
 }
 
 export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): Cells {

@@ -23,7 +23,7 @@ it.each([
   ['Markdown', '| | a | b | c |\n|---|---|---|---|\n| a | | 10 | 20.5 |\n| b | | | 30 |'],
   [
     'Markdown with emphasis',
-    '| | `a` | __b__ | *c* (ms) |\n|:-|:-:|-:|--|\n| **a** | * | **10**ms | _20.5_ |\n| **`b`** | | **-** | ***30*** |',
+    '| | `a` | __b__ | *c* (ms) |\n|:-|:-:|-:|--|\n| [**a**](#a) | * | **10**ms | _20.5_ |\n| <b>`b`</b> | | **-** | ***30*** |',
   ],
 ])('readPlacesMatrix reads %s', (_what, text) => {
   expect(placesIn(text)).toBe('a+b+c@a:b=10@a:c=20.5@b:c=30');

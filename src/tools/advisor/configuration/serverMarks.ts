@@ -30,11 +30,16 @@ const ADDRESSES = [
     'advertise_addr_ipv6',
     'advertise_addr_wan',
     'serf_lan',
+    'serf_wan',
     'cluster_addr',
     'api_addr',
     'client_addr',
   ].map((key) => String.raw`\b${key}|(?:CONSUL|VAULT)_${key.toUpperCase()}`),
-  ...['rpc', 'serf', 'http'].map((key) => String.raw`\badvertise"?[ =:]{0,40}\{[^}]{0,300}?\b${key}`),
+  ...['advertise', 'addresses'].flatMap((block) =>
+    ['rpc', 'serf', 'http', 'https', 'grpc', 'dns'].map(
+      (key) => String.raw`\b${block}"?[ =:]{0,40}\{[^}]{0,300}?\b${key}`,
+    ),
+  ),
 ].map((key) => assigned(key, String.raw`[\w[][\w.:/[\]-]*`));
 /** Matches a default that another file of the same server may override. */
 const ANY_HOST = /(?:^|\/)(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\[::1?\])(?::|$)/;
