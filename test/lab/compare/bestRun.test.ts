@@ -1,11 +1,10 @@
 import { beforeEach, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
-import { RunRecorder } from '../../../src/lab/runs/recorder';
-import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { differenceBlocks } from '../../../src/shared/blocks/comparisonBlocks';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { storeRun } from '../runs/storeRun';
 import { trialWith } from '../trial/trials';
 import { folderForTest } from '../../folders';
 
@@ -22,17 +21,12 @@ async function stored(maxMs, fromMs: number, { trials = 400, cluster = {}, dirty
     cluster: { ...DEFAULT_SETTINGS, electionTimeoutMaxMs: maxMs, ...cluster },
     ...more,
   });
-  const recorder = await RunRecorder.create(runsFolder, experiment, { version: '0.4.0' });
-  const builder = new SummaryBuilder();
-  for (let trial = 0; trial < trials; trial += 1) {
+  const records = Array.from({ length: trials }, (_, trial) => {
     const contaminated = dirtyFromMs > 0 && trial % 2 === 0;
     const downtimeMs = (contaminated ? dirtyFromMs : fromMs) + (trial % 100);
-    const record = trialWith({ runId: recorder.runId, trial, downtimeMs, clean: !contaminated });
-    builder.add(record);
-    await recorder.append(record, []);
-  }
-  await recorder.finish(builder.digest(recorder.folder));
-  return recorder.runId;
+    return trialWith({ trial, downtimeMs, clean: !contaminated });
+  });
+  return (await storeRun(runsFolder, experiment, records, '0.4.0')).runId;
 }
 
 async function compared(runIds, trials = 'all') {

@@ -5,11 +5,10 @@ import {
   exportComparison,
   readComparisonReport,
 } from '../../../src/lab/report/comparisonReport';
-import { RunRecorder } from '../../../src/lab/runs/recorder';
-import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { requireWellFormed } from '../../markup';
+import { storeRun } from '../runs/storeRun';
 import { trialWith } from '../trial/trials';
 import { folderForTest } from '../../folders';
 
@@ -21,15 +20,10 @@ beforeEach(() => {
 /** A run of 50 trials, each downtime a little longer than the one before. */
 async function recorded(name: string, fromMs: number, more: Partial<TrialRecord> = {}): Promise<string> {
   const experiment = experimentSchema.parse({ name, trials: 50, kind: more.kind });
-  const recorder = await RunRecorder.create(folder, experiment, { version: '1.2.3' });
-  const builder = new SummaryBuilder();
-  for (let trial = 0; trial < 50; trial++) {
-    const record = trialWith({ trial, downtimeMs: fromMs + trial, clean: trial > 4, ...more });
-    builder.add(record);
-    await recorder.append(record, []);
-  }
-  await recorder.finish(builder.digest(recorder.folder));
-  return recorder.runId;
+  const trials = Array.from({ length: 50 }, (_, trial) =>
+    trialWith({ trial, downtimeMs: fromMs + trial, clean: trial > 4, ...more }),
+  );
+  return (await storeRun(folder, experiment, trials)).runId;
 }
 
 const BY = { madeAt: '2026-11-21T08:00:00Z', version: '1.2.3' };

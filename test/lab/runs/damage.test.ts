@@ -10,6 +10,7 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { trialWith } from '../trial/trials';
 import { folderForTest } from '../../folders';
+import { storeRun } from './storeRun';
 
 const TRIALS = 30;
 
@@ -20,15 +21,10 @@ let whole: RunInfo;
 beforeEach(async () => {
   runsFolder = folderForTest();
   const experiment = experimentSchema.parse({ name: 'narrow', seed: 7, trials: TRIALS, trialCapMs: 9000 });
-  const recorder = await RunRecorder.create(runsFolder, experiment, { version: '0.1.0' });
-  ({ runId } = recorder);
-  const builder = new SummaryBuilder();
-  for (let trial = 0; trial < TRIALS; trial += 1) {
-    const record = trialWith({ runId, trial, seed: 7, downtimeMs: 100 + trial });
-    builder.add(record);
-    await recorder.append(record, []);
-  }
-  await recorder.finish(builder.digest(recorder.folder));
+  const trials = Array.from({ length: TRIALS }, (_, trial) =>
+    trialWith({ trial, seed: 7, downtimeMs: 100 + trial }),
+  );
+  ({ runId } = await storeRun(runsFolder, experiment, trials, '0.1.0'));
   whole = await listed();
 });
 

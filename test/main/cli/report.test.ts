@@ -4,11 +4,10 @@ import { basename, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
-import { RunRecorder } from '../../../src/lab/runs/recorder';
-import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { formatTrials } from '../../lab/runs/recordsCsv';
+import { storeRun } from '../../lab/runs/storeRun';
 import { trialWith } from '../../lab/trial/trials';
 import { trialRecord } from '../../service/trialRecord';
 import { raftLab } from './raftLab';
@@ -22,14 +21,7 @@ beforeEach(() => {
 });
 
 async function recorded(name: string): Promise<string> {
-  const recorder = await RunRecorder.create(folder, experimentSchema.parse({ name, trials: 1 }), {
-    version: '1.2.3',
-  });
-  const builder = new SummaryBuilder();
-  builder.add(trialRecord(0));
-  await recorder.append(trialRecord(0), []);
-  await recorder.finish(builder.digest(recorder.folder));
-  return recorder.folder;
+  return (await storeRun(folder, experimentSchema.parse({ name, trials: 1 }), [trialRecord(0)])).folder;
 }
 
 describe('raft-lab report', () => {
@@ -143,16 +135,10 @@ describe('raft-lab report --csv ranges', () => {
   /** Records a run of 200 trials, of which the first `splits` split the vote. */
   async function run(name: string, splits: number, settings = {}, trials = 200): Promise<string> {
     const experiment = experimentSchema.parse({ name, ...settings });
-    const recorder = await RunRecorder.create(folder, experiment, { version: '1.2.3' });
-    const builder = new SummaryBuilder();
-    for (let trial = 0; trial < trials; trial++) {
-      const splitTerms = Number(trial < splits);
-      const record = trialWith({ trial, kind: experiment.kind, downtimeMs: 200, splitTerms });
-      builder.add(record);
-      await recorder.append(record, []);
-    }
-    await recorder.finish(builder.digest(recorder.folder));
-    return recorder.folder;
+    const records = Array.from({ length: trials }, (_, trial) =>
+      trialWith({ trial, kind: experiment.kind, downtimeMs: 200, splitTerms: Number(trial < splits) }),
+    );
+    return (await storeRun(folder, experiment, records)).folder;
   }
   const WIDE = { cluster: { ...DEFAULT_SETTINGS, electionTimeoutMaxMs: 500 } };
 

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
 import { listRuns, loadRun } from '../../../src/lab/runs/library';
-import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { hasHigherRate } from '../../../src/lab/statistics/sequentialDifference';
 import { SummaryBuilder, summarise } from '../../../src/lab/trial/summary';
 import { wilson } from '../../../src/shared/basics/proportion';
@@ -13,6 +12,7 @@ import { countsOf, isEnough } from '../../../src/shared/results/stopRule';
 import { endsTest, verdictOn } from '../../../src/shared/results/target';
 import { splitVoteRateOf } from '../../../src/shared/results/unknownOutcomes';
 import { parseLimit } from '../../../src/terminal/flags/limit';
+import { storeRun } from '../../lab/runs/storeRun';
 import { CAPPED, trialWith } from '../../lab/trial/trials';
 import { folderForTest } from '../../folders';
 
@@ -25,14 +25,9 @@ function trialsWith(all: number, split: number, unknown: number) {
 
 const summaryOf = (...counts: Parameters<typeof trialsWith>) => summarise(trialsWith(...counts), null);
 
-async function stored(folder: string, name: string, trials: ReturnType<typeof trialsWith>) {
+function stored(folder: string, name: string, trials: ReturnType<typeof trialsWith>) {
   const experiment = experimentSchema.parse({ name, trials: trials.length, trialCapMs: 100 });
-  const recorder = await RunRecorder.create(folder, experiment, { version: '0.3.0' });
-  const builder = new SummaryBuilder();
-  for (const trial of trials) builder.add(trial);
-  await Promise.all(trials.map((trial) => recorder.append({ ...trial, runId: recorder.runId }, [])));
-  await recorder.finish(builder.digest(recorder.folder));
-  return recorder;
+  return storeRun(folder, experiment, trials, '0.3.0');
 }
 
 describe('trials that were capped before a split vote was seen', () => {
