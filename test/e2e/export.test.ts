@@ -1,19 +1,18 @@
 import { readFile } from 'node:fs/promises';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
 import { expectTableOfTheClick, storeComparison } from './exportJourney';
 import { LabWindow } from './labWindow';
-import { ENDED_WELL, launchChromium, serveLab } from './support';
+import { setUpLab } from './setUp';
+
+let window: LabWindow;
+
+setUpLab({ cluster: FIRST_SETTINGS }, async ({ lab, browser }) => {
+  await storeComparison(lab.runsFolder);
+  window = await LabWindow.open(browser, lab.url);
+});
 
 it('a browser saves the table of the click, and a chart’s picture', async () => {
-  const lab = await serveLab({ cluster: FIRST_SETTINGS });
-  const browser = await launchChromium();
-  onTestFinished(async () => {
-    await browser.close();
-    expect(await lab.end()).toBe(ENDED_WELL);
-  });
-  await storeComparison(lab.runsFolder);
-  const window = await LabWindow.open(browser, lab.url);
   await expectTableOfTheClick(window);
 
   const download = window.page.waitForEvent('download');

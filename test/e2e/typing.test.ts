@@ -118,3 +118,10 @@ it('a field keeps its keys through a reconnection, and a value that is entered m
   await expectLatency('0.2');
   expect(await field('to', other.page).inputValue()).toBe('550');
 });
+
+it('closing a tab applies the value that was being typed', async () => {
+  await field('to').fill('640');
+  await page.close({ runBeforeUnload: true });
+  page = other.page;
+  await expect.poll(() => field('to').inputValue()).toBe('640');
+});

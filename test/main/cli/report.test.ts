@@ -10,6 +10,7 @@ import { formatTrials } from '../../lab/runs/recordsCsv';
 import { storeRun } from '../../lab/runs/storeRun';
 import { trialWith } from '../../lab/trial/trials';
 import { trialRecord } from '../../service/trialRecord';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 import { raftLab } from './raftLab';
 import { needs } from '../../needs';
 import { importOne } from '../../lab/runs/importOne';
@@ -18,6 +19,7 @@ import { folderForTest } from '../../folders';
 let folder: string;
 beforeEach(() => {
   folder = folderForTest();
+  useSmallSamples();
 });
 
 async function recorded(name: string): Promise<string> {

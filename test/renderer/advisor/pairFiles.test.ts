@@ -1,14 +1,16 @@
 // @module-tag slow
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { inputsOf } from '../../../src/renderer/state/advisor/environment';
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { eventually } from '../../eventually';
 import { lossy, ONE_WAY_LOSS, pings, steady, withEpisode } from '../../shared/delays/pings';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 import { click, oneWindow, settle, type } from '../support';
 
 const { start } = oneWindow();
+beforeEach(() => useSmallSamples());
 
 function give(field: HTMLElement, text: string): void {
   const input = field.parentElement!.querySelector('input[type="file"]')!;
