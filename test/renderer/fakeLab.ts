@@ -1,3 +1,4 @@
+import { splitProbability } from '../../src/shared/cluster/splitProbability';
 import { FIGURE_16_LINES } from '../../src/shared/reference/figure16';
 import type { Advice, AdviceRequest } from '../../src/shared/predict/advice';
 import type { Action } from '../../src/shared/cluster/action';
@@ -973,11 +974,7 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
   const alive = s.nodes - 1;
   const width = s.electionTimeoutMaxMs - s.electionTimeoutMinMs;
   const delay = medianOf(s.latency) || 0.05;
-  const l = Math.min(1, width === 0 ? 1 : delay / width);
-  const contenders = alive - Math.floor(s.nodes / 2) + 1;
-  let split = 0;
-  for (let k = contenders - 1; k <= alive; k++) split += choose(alive, k) * l ** k * (1 - l) ** (alive - k);
-  if (l >= 1) split = 1;
+  const split = splitProbability({ servers: s.nodes, alive, latencyMs: delay, widthMs: width }) ?? 1;
   const random = seededRandom(seed, 7);
   const draw = (): number => {
     let first = 1;
@@ -1011,10 +1008,4 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
           }
         : null,
   };
-}
-
-function choose(n: number, k: number): number {
-  let result = 1;
-  for (let i = 1; i <= k; i++) result = (result * (n - k + i)) / i;
-  return result;
 }
