@@ -28,6 +28,7 @@ const EVERY_PROJECT = {
   execArgv: BUSY_MACHINE_FLAGS,
   exclude: otherTier,
   isolate: false,
+  restoreMocks: true,
   setupFiles: ['test/processorTime.ts'],
 };
 

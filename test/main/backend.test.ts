@@ -1,5 +1,5 @@
 import { readdir } from 'node:fs/promises';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { TraceRecorder } from '../../src/lab/runs/traces';
 import { labBackend } from '../../src/main/backend';
 import { LabError } from '../../src/shared/basics/errors';
@@ -9,9 +9,6 @@ import { folderForTest } from '../folders';
 let runsFolder: string;
 beforeEach(() => {
   runsFolder = folderForTest();
-});
-afterEach(() => {
-  vi.restoreAllMocks();
 });
 
 const backend = () =>

@@ -1,13 +1,9 @@
 import { flushPromises } from '@vue/test-utils';
 import { createPinia } from 'pinia';
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { useLabStore } from '../../src/renderer/state/cluster/labStore';
 import { reportVisibility } from '../../src/renderer/state/cluster/visibility';
 import { FakeLab } from './fakeLab';
-
-afterEach(() => {
-  vi.restoreAllMocks();
-});
 
 it('a window tells the lab that it is hidden when it connects, and each change after that', async () => {
   const hidden = vi.spyOn(document, 'hidden', 'get').mockReturnValue(true);

@@ -22,7 +22,6 @@ describe('an Electron that aborts at startup', needs('Linux'), () => {
   });
 
   afterEach(() => {
-    vi.restoreAllMocks();
     vi.unstubAllEnvs();
   });
 

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { runSelfTest } from '../../scripts/lib/selfTest.mjs';
 import { folderForTest } from '../folders';
 
@@ -8,9 +8,6 @@ let folder: string;
 
 beforeEach(() => {
   folder = folderForTest();
-});
-afterEach(() => {
-  vi.restoreAllMocks();
 });
 
 /** Tests an app that writes `result`, unless that is null, and exits with `code`. */

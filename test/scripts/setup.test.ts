@@ -102,7 +102,6 @@ describe('the install check', () => {
     });
 
     afterEach(() => {
-      vi.restoreAllMocks();
       vi.unstubAllEnvs();
     });
 

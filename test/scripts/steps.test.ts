@@ -1,9 +1,5 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runStep } from '../../scripts/lib/steps.mjs';
-
-afterEach(() => {
-  vi.restoreAllMocks();
-});
 
 async function step(words: string[]) {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);

@@ -29,7 +29,6 @@ beforeEach(() => {
   [lab, late, waiting] = [new MarkedLab(), [], []];
 });
 afterEach(() => {
-  vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
 

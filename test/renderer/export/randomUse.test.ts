@@ -260,7 +260,6 @@ const ofWalks = (check) =>
   fc.asyncProperty(fc.scheduler(), fc.commands(STEPS, { maxCommands: 50, size: 'max' }), check);
 
 afterEach(() => {
-  vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
 

@@ -28,7 +28,6 @@ beforeEach(async () => {
   await settle();
 });
 afterEach(() => {
-  vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
 

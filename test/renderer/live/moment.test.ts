@@ -1,5 +1,5 @@
 import { createPinia, setActivePinia } from 'pinia';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useMomentStore } from '../../../src/renderer/state/cluster/momentStore';
 import { lastElection } from '../../../src/renderer/state/cluster/lastElection';
@@ -19,10 +19,6 @@ beforeEach(() => {
   lab = useLabStore();
   moment = useMomentStore();
   lab.connect(fake.connect);
-});
-
-afterEach(() => {
-  vi.restoreAllMocks();
 });
 
 /** Lets the lab's time pass and tells the window of it, frame by frame. */

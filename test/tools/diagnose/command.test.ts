@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
 import { parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { folderForSuite } from '../../folders';
@@ -18,9 +18,6 @@ const SLOW_DISK = incident('etcd-17');
 const logOf = (member: string): Buffer => readFileSync(join(SLOW_DISK, `${member}.log`));
 
 const root = folderForSuite();
-afterEach(() => {
-  vi.restoreAllMocks();
-});
 
 const emptyFolder = (): string => mkdtempSync(join(root, 'logs-'));
 
