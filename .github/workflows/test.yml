@@ -42,7 +42,7 @@ jobs:
         run: |
           mkdir test-artifacts
           npm start -- --self-test 2>&1 | tee test-artifacts/self-test.log
-      # Fails if Electron is missing, because Vitest then finds no test file.
+      # Fails if Electron is missing, because only the desktop tests are chosen.
       - name: Desktop tests
         if: ${{ !cancelled() }}
         run: npm test -- test/desktop
