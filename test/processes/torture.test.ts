@@ -8,17 +8,11 @@ import { randomExperiment } from '../torture/randomExperiment';
 import { realOrdeal } from '../torture/realOrdeal';
 import { CALM, spawner } from './support';
 
-async function optionsFor(experiment) {
-  const folder = folderForTest();
-  return { spawner, dataFolder: folder, experiment };
-}
+const optionsFor = (experiment) => ({ spawner, dataFolder: folderForTest(), experiment });
 
 it('real nodes lose no acknowledged write under random process and link faults', async () => {
   const cluster = { ...DEFAULT_SETTINGS, clientLoadPerSecond: 200 };
-  const { problems, report } = await realOrdeal(
-    await optionsFor(experimentSchema.parse({ cluster, seed: 1 })),
-    12,
-  );
+  const { problems, report } = await realOrdeal(optionsFor(experimentSchema.parse({ cluster, seed: 1 })), 12);
   expect(problems).toEqual([]);
   expect(report.checked.linearizability).toBeGreaterThan(50);
 });
@@ -28,7 +22,7 @@ it('a fast run that compacts under load reports no violation, and its clocks nev
     'fast: true\ntrials: 4\ncluster: { nodes: 3, latency: 10, clientLoadPerSecond: 500, valueBytes: 8000 }';
   const experiment = parseExperiment(text, 'test.yaml');
   const { problems, compactions } = await measuredOrdeal(
-    await optionsFor({ ...experiment, cluster: { ...experiment.cluster, ...CALM } }),
+    optionsFor({ ...experiment, cluster: { ...experiment.cluster, ...CALM } }),
   );
   expect(problems).toEqual([]);
   expect(compactions).toBeGreaterThan(0);
@@ -41,7 +35,7 @@ it.each([
   const experiment = randomExperiment(seed);
   expect(experiment).toMatchObject({ fast });
   const { problems, report } = await measuredOrdeal(
-    await optionsFor({ ...experiment, trials: 2, cluster: { ...experiment.cluster, ...CALM } }),
+    optionsFor({ ...experiment, trials: 2, cluster: { ...experiment.cluster, ...CALM } }),
   );
   expect(problems).toEqual([]);
   expect(report.checked.stateMachineSafety).toBeGreaterThan(0);

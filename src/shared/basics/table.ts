@@ -84,7 +84,9 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
 
 /** Removes Markdown's bold, italics, code marks and link targets from a cell. Underscores within a word stay. */
 export function withoutEmphasis(cell: string): string {
-  return cell.replaceAll(LINK_OR_TAG, '$1').replaceAll(EMPHASIS, (_all, _mark, inner: string) => withoutEmphasis(inner));
+  return cell
+    .replaceAll(LINK_OR_TAG, '$1')
+    .replaceAll(EMPHASIS, (_all, _mark, inner: string) => withoutEmphasis(inner));
 }
 
 export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): Cells {

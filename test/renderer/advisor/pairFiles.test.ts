@@ -10,7 +10,9 @@ import { useSmallSamples } from '../../tools/advisor/smallSamples';
 import { click, oneWindow, settle, type } from '../support';
 
 const { start } = oneWindow();
-beforeEach(() => useSmallSamples());
+beforeEach(() => {
+  useSmallSamples();
+});
 
 function give(field: HTMLElement, text: string): void {
   const input = field.parentElement!.querySelector('input[type="file"]')!;

@@ -52,7 +52,10 @@ const FILES: Record<string, [SystemId, string]> = {
     'consul',
     '{"bind_addr":"10.0.0.%",<"performance":{"raft_multiplier":?},>"bootstrap_expect":3}',
   ],
-  'Consul JSON with addresses': ['consul', '{"addresses":{"http":"10.0.0.%"},<"raft_multiplier":?,>"bootstrap_expect":3}'],
+  'Consul JSON with addresses': [
+    'consul',
+    '{"addresses":{"http":"10.0.0.%"},<"raft_multiplier":?,>"bootstrap_expect":3}',
+  ],
   'Consul HCL with a shared address': [
     'consul',
     'client_addr = "0.0.0.0"\nbind_addr = "[fd00::a%]"<\nperformance { raft_multiplier = ? }>',
