@@ -60,11 +60,12 @@ function timesOf(file) {
   return { name: file.relativeModuleId, elapsedMs: collectDuration + duration, processorMs };
 }
 
-/** A file that fails without a failing test, in an import or a hook, counts as one failure. @param {TestModule} file */
+/** A file that fails in an import or a hook, or whose worker dies, counts as one failure. @param {TestModule} file */
 function failuresIn(file) {
   const name = file.relativeModuleId;
   const failed = [...file.children.allTests('failed')];
-  if (failed.length === 0 && file.state() === 'failed') return [`${name}: ${reasonOf(file.errors())}`];
+  if (failed.length === 0 && !['passed', 'skipped'].includes(file.state()))
+    return [`${name}: ${reasonOf(file.errors())}`];
   return failed.map((test) => `${name} > ${test.fullName}: ${reasonOf(test.result().errors)}`);
 }
 

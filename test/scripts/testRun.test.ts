@@ -50,6 +50,11 @@ it('an error outside of any test is a failure', async () => {
   });
 });
 
+it('a file whose worker dies is named', async () => {
+  const { failures } = await resultOf({ dies: `it('dies', () => process.kill(process.pid, 'SIGKILL'));` });
+  expect(failures).toEqual([expect.stringMatching(/^dies\.test\.mjs: /)]);
+});
+
 it('a run without a result is a failure, whatever its exit code', needs('POSIX'), async () => {
   expect((await runVitest([], { wrapper: 'true' })).failures).toEqual([
     'Vitest left no result (exit code 0)',

@@ -44,7 +44,6 @@ describe('keys under npm', () => {
       [process.pid, 'SIGINT'],
     ]);
     expect(terminal.raw).toBe(false);
-    kill.mockRestore();
   });
 
   it.each([
@@ -61,11 +60,12 @@ describe('keys under npm', () => {
 describe('Ctrl+C', () => {
   let takeOff: () => void;
   const end = vi.fn();
-  const exit = vi.spyOn(process, 'exit').mockImplementation(() => undefined as never);
+  const exit = vi.fn();
 
   beforeEach(() => {
     vi.useFakeTimers({ toFake: ['performance'] });
     vi.clearAllMocks();
+    vi.spyOn(process, 'exit').mockImplementation(exit);
     takeOff = onInterrupt(end);
   });
 
