@@ -69,7 +69,7 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
         columns: true,
       });
       for (const trial of trials) {
-        expect(trial.outcome).toBe('recovered');
+        expect(trial.outcome, JSON.stringify(trial)).toBe('recovered');
         expect(trial.detectedMs! - trial.crashMs).toBeGreaterThan(leastMs);
         expect(trial.electedMs).toBeGreaterThanOrEqual(trial.detectedMs!);
         expect(trial.recoveredMs).toBeGreaterThanOrEqual(trial.electedMs!);
