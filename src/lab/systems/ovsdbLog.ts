@@ -37,9 +37,7 @@ export function ovsdbLogReader(id: NodeId): LogReader {
 
 export function ovsdbMessageReader(id: NodeId, lookup: NodeLookup): MessageReader {
   const state: MemberState = { id, role: 'follower', term: 0, asked: null, lookup };
-  return (message) => {
-    return translate(message, TRANSLATIONS, state);
-  };
+  return (message) => translate(message, TRANSLATIONS, state);
 }
 
 const TRANSLATIONS: readonly Translation<MemberState>[] = [

@@ -39,7 +39,7 @@ function asEvent(told: TraceLine): TraceEvent {
   return told;
 }
 
-function marksOf(entries: Extract<TraceLine, { type: 'wrote' }>['entries']): EntryMarks {
+export function marksOf(entries: Extract<TraceLine, { type: 'wrote' }>['entries']): EntryMarks {
   return {
     terms: entries.map(({ term }) => term),
     digests: entries.map(({ command }) => (command === null ? 0 : crc32(command))),

@@ -1,15 +1,15 @@
-import { crc32 } from 'node:zlib';
 import { isolateNode, NO_FAULTS } from '../../../src/lab/cluster/linkFaults';
 import { RaftChecker } from '../../../src/lab/safety/raftChecker';
 import { happeningOf } from '../../../src/lab/safety/raftFacts';
 import type { DelayModel } from '../../../src/lab/simulation/delayModel';
 import { VirtualCluster } from '../../../src/lab/simulation/virtualCluster';
 import { RaftCore } from '../../../src/node/raft/core';
-import type { Entry, Input, Output, RaftConfig, RestoredState } from '../../../src/node/raft/types';
+import type { Input, Output, RaftConfig, RestoredState } from '../../../src/node/raft/types';
 import { seededRandom, type Random } from '../../../src/node/random';
 import { nodeLetter, serverIds, type NodeId } from '../../../src/shared/basics/ids';
-import type { EntryMarks, RaftEvent, RaftHappening } from '../../../src/shared/safety/raftEvent';
+import type { RaftEvent, RaftHappening } from '../../../src/shared/safety/raftEvent';
 import type { SafetyProperty } from '../../../src/shared/safety/violation';
+import { marksOf } from '../../../src/tools/check/jsonlParser';
 import { TIMING } from '../../node/raft/support';
 
 /** Tells a checker what a core does. Defective cores extend it. */
@@ -45,13 +45,6 @@ export class ToldCore extends RaftCore {
   protected act(input: Input, nowMs: number): Output {
     return super.step(input, nowMs);
   }
-}
-
-function marksOf(entries: readonly Entry[]): EntryMarks {
-  return {
-    terms: entries.map(({ term }) => term),
-    digests: entries.map(({ command }) => (command === null ? 0 : crc32(command))),
-  };
 }
 
 /** Messages take up to 40 ms, so they overtake each other, and some are lost. */
