@@ -56,6 +56,11 @@ const FILES: Record<string, [SystemId, string]> = {
     'consul',
     '{"addresses":{"http":"10.0.0.%"},<"raft_multiplier":?,>"bootstrap_expect":3}',
   ],
+  'Consul JSON with only a role': [
+    'consul',
+    '{"retry_join":["a"],<"raft_multiplier":?,>"server":true,"ui":true}',
+  ],
+  'Consul JSON without an address': ['consul', '{"ui":true,<"raft_multiplier":?,>"bootstrap_expect":3}'],
   'Consul HCL with a shared address': [
     'consul',
     'client_addr = "0.0.0.0"\nbind_addr = "[fd00::a%]"<\nperformance { raft_multiplier = ? }>',

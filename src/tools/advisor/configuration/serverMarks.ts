@@ -46,7 +46,7 @@ const ANY_HOST = /(?:^|\/)(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\[::1?\])(?::|$)/
 
 /** Matches the options that a server sets once, but whose values servers may share. */
 const SET_ONCE =
-  /^(?:(?:\{| {2,4})"|)(data[-_]dir|ETCD_DATA_DIR|ETCD_INITIAL_CLUSTER|bootstrap_expect|log\.dirs|process\.roles|token|tls-san|etcd-arg|redpanda|cluster_formation\.peer_discovery_backend)"? *[=:]|^(\[(?:raftstore|storage)\]|storage "raft")|^[ \t]*(ExecStart=\S+)/gm;
+  /^(?:(?:\{| {2,4})"|)(data[-_]dir|ETCD_DATA_DIR|ETCD_INITIAL_CLUSTER|bootstrap_expect|log\.dirs|process\.roles|token|tls-san|etcd-arg|redpanda|cluster_formation\.peer_discovery_backend)"? *[=:]|^(\[(?:raftstore|storage)\]|storage "raft")|^[ \t]*(ExecStart=\S+)|(?<=^|[{,] ?"|^ {2,4}")(server(?="? *[=:] *true)|data_dir|bootstrap_expect)\b/gm;
 
 /** Matches the start of a Patroni file, which is often pasted with etcd's and names a database server. */
 const PATRONI = /^(?:name(?:space)?:.*\n){0,2}scope:.*\n(?:name(?:space)?:.*\n){0,2}/gm;
@@ -72,8 +72,8 @@ export function serverMarks(text: string, whole?: ServerMarks): ServerMarks {
   const repeats = new Map<string, number>();
   // A drop-in replaces the unit's command after an empty ExecStart=, and a template uses only one of its branches.
   const effective = active.replaceAll(/^ExecStart=\s+ExecStart=|\{%-? el(?:se|if)(?:[^{]|\{(?!%))*/gm, '');
-  for (const [, option, section, command] of effective.matchAll(SET_ONCE)) {
-    const kind = option ?? section ?? command ?? '';
+  for (const [, option, section, command, agentOption] of effective.matchAll(SET_ONCE)) {
+    const kind = option ?? section ?? command ?? agentOption ?? '';
     repeats.set(kind, (repeats.get(kind) ?? 0) + 1);
   }
   const named = IDENTITIES.map((pattern) => valuesIn(active, pattern));
