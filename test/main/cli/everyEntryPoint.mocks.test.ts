@@ -1,0 +1,239 @@
+// @module-tag slow
+import { describe, expect, it, vi } from 'vitest';
+import { computePrediction } from '../../../src/lab/predict/computePrediction';
+import { expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
+import { forecastOf } from '../../../src/lab/predict/forecast';
+import { agreementOfRun } from '../../../src/lab/predict/runAgreement';
+import { LabError } from '../../../src/shared/basics/errors';
+import { flagOf, SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
+import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
+import { cellExperiments } from '../../../src/shared/sweep/grid';
+import { readWords } from '../../../src/terminal/commandLine/words';
+import { SWEEP_FLAGS, withFlags } from '../../../src/terminal/flags/sweep';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
+import { experimentIn, raftLab, sweepIn, wordsOf } from './raftLab';
+
+/** This file gives every setting to every entry point, and compares the figures with those of `predict`. */
+
+vi.mock('../../../src/shared/predict/prediction', async (original) => ({
+  ...(await original()),
+  PREDICTED_ELECTIONS: 200,
+}));
+// `advise --json` would also advise on every other system, and rank the sites.
+vi.mock('../../../src/tools/advisor/cli/printedAdvice', () => ({ adviceAsText: JSON.stringify }));
+vi.mock('../../../src/tools/advisor/leaders', () => ({ leadersAdvice: () => [] }));
+
+/** States everything whose default differs between entry points. */
+const BASE = { nodes: '5', electionTimeout: '200-400', latency: '15', persist: '1' };
+const SLOW_DISK = { checkQuorum: 'on', persist: 'lognormal:15:1' };
+
+/**
+ * Per setting, a value that changes a predicted figure.
+ * - `beside`: the settings without which the value cannot matter.
+ * - `inPredict`: the same statement in the flags of `predict`, if the setting has no flag there.
+ * - `inFile`: the value as a file writes it.
+ * - `effect`: `none` if a prediction does not depend on the setting, and `unpredicted` if `predict` has only the
+ *   default. The default's figures must then not be shown.
+ */
+const CASES = {
+  kind: { value: 'cold-start', effect: 'unpredicted' },
+  nodes: { value: '7' },
+  electionTimeout: { value: '300-500' },
+  electionTimeoutMin: {
+    value: '300',
+    beside: { electionTimeout: '300-500' },
+    inPredict: { electionTimeout: '300-500' },
+  },
+  electionTimeoutMax: { value: '500', inPredict: { electionTimeout: '200-500' } },
+  timeoutWidth: { value: '100', inPredict: { electionTimeout: '200-300' }, inFile: 300 },
+  heartbeat: { value: '25%', beside: { loss: '5%' }, inFile: 50 },
+  candidateTimeout: { value: '20000-30000', beside: { nodes: '3' } },
+  nodeTimeouts: {
+    value: 'B=150-170',
+    beside: { heartbeat: '50' },
+    inFile: [{ node: 2, range: '150-170' }],
+  },
+  leader: { value: 'E', beside: { places: 'a+a+b+b+c@80' }, inFile: 5 },
+  down: { value: 'B', beside: { loss: '5%' }, inFile: [2] },
+  latency: { value: 'uniform:5:25' },
+  places: { value: 'a+b+c@60' },
+  loss: { value: '5%' },
+  preVote: { value: 'on' },
+  checkQuorum: { value: 'on', beside: { persist: SLOW_DISK.persist } },
+  load: { value: '50', beside: SLOW_DISK },
+  arrivals: { value: 'poisson', beside: { load: '50' }, effect: 'none' },
+  clients: { value: '2', beside: SLOW_DISK },
+  valueSize: { value: '200', beside: { load: '50' }, effect: 'none' },
+  reads: { value: '50%', beside: { load: '50' }, effect: 'none' },
+  leaseReads: { value: 'on', beside: { loss: '10%', preVote: 'on' } },
+  keySkew: { value: '0.5', beside: { load: '50' }, effect: 'none' },
+  durability: { value: 'memory', beside: { persist: undefined } },
+  crash: { value: 'pause', effect: 'none' },
+  outage: { value: '900', beside: { kind: 'leader-pause' }, effect: 'unpredicted' },
+  observe: { value: '900', beside: { kind: 'steady' }, effect: 'unpredicted' },
+  trialCap: { value: '5000', effect: 'none' },
+  synchronisedHeartbeat: { value: 'off', effect: 'unpredicted' },
+  crashOffset: { value: '50%', effect: 'unpredicted' },
+  persist: { value: SLOW_DISK.persist, beside: { checkQuorum: 'on' } },
+  timerNoise: { value: 'exponential:30' },
+  timerQuantum: { value: '60' },
+  timerPhase: { value: 'own', beside: { timerQuantum: '60' } },
+  clockDrift: { value: '10000', effect: 'unpredicted' },
+  ownLatency: { value: '5', effect: 'unpredicted' },
+  reaction: { value: '5', effect: 'unpredicted' },
+  lossBursts: { value: '1000:20', inFile: { meanGapMs: 1000, meanLengthMs: 20 }, effect: 'unpredicted' },
+  extraEntries: { value: '2:1', inFile: [2, 1], effect: 'unpredicted' },
+};
+
+/** The settings on which the entry points do not agree yet. */
+const KNOWN = ['heartbeat', 'places', 'candidateTimeout', 'down', 'checkQuorum', 'persist'];
+
+const REFUSED = 'refused';
+
+function flagsOf(settings) {
+  const words = Object.entries(settings).map(([id, value]) => {
+    const name = id === 'nodeTimeouts' ? '--node-timeout' : `--${flagOf(id)}`;
+    return value === undefined ? '' : value === 'on' ? name : `${name} ${value}`;
+  });
+  return words.join(' ');
+}
+
+function fieldsOf(settings, engine) {
+  const fields = { engine };
+  for (const [id, typed] of Object.entries(settings)) {
+    const path = id === 'electionTimeout' ? ['cluster', id] : SETTINGS[id].path.split('.');
+    const group = path.length === 1 ? fields : (fields[path[0]] ??= {});
+    group[path.at(-1)] = typed === CASES[id].value ? (CASES[id].inFile ?? typed) : typed;
+  }
+  return fields;
+}
+
+/** Returns the settings without those that an axis of this setting overrides. */
+function besideAxis(settings, axis) {
+  const isVaried = (id) => SETTINGS[id].decides.every((what) => SETTINGS[axis].decides.includes(what));
+  return Object.fromEntries(Object.entries(settings).filter(([id]) => !isVaried(id)));
+}
+
+async function predicted(settings) {
+  const { code, out, err } = await raftLab(`predict --json ${flagsOf(settings)}`);
+  expect(code, err).toBe(0);
+  const { simulated, spurious } = JSON.parse(out);
+  const { splitVoteRate, downtimeMs } = simulated;
+  return {
+    splitVotes: splitVoteRate.value,
+    p50Ms: downtimeMs.p50,
+    p99Ms: downtimeMs.p99,
+    spuriousPerDay: spurious.perDay,
+  };
+}
+
+async function advised({ preVote, checkQuorum, load, ...others }) {
+  const switches = `${preVote ? '' : '--no-pre-vote'} ${checkQuorum ? '' : '--no-check-quorum'}`;
+  const rate = load === undefined ? '' : `--write-rate ${load}`;
+  const { code, out, err } = await raftLab(`advise ${switches} ${rate} ${flagsOf(others)}`);
+  if (code === 2 && /no (flag|option)|unknown/i.test(err)) return REFUSED;
+  const { outlook } = JSON.parse(out).current;
+  // The write rate stands for the load's writes, but resets no timers.
+  return { ...(load === undefined && failoverIn(outlook)), spuriousPerDay: outlook.spurious.perDay };
+}
+
+function failoverIn(figures) {
+  return { splitVotes: figures?.splitVotes, p50Ms: figures?.p50DowntimeMs, p99Ms: figures?.p99DowntimeMs };
+}
+
+/** Returns the predicted figures that a sweep, a report or a table of ranges shows for an experiment. */
+function calculatedFor(experiment) {
+  return { ...failoverIn(forecastOf(experiment).usual), spuriousPerDay: expectedSpuriousPerDay(experiment) };
+}
+
+/** Returns the prediction that a measurement on real nodes is printed with. */
+async function printedWith(experiment) {
+  if (experiment.engine === 'simulation') return calculatedFor(experiment);
+  const { nodes } = experiment.cluster;
+  const alive = nodes - 1 - experiment.conditions.down.length;
+  const trials = [{ nodes, alive, downtimeMs: 200, splitTerms: 0, clean: true }];
+  // Only the comparison with the machine's delays has a budget.
+  const agreement = await agreementOfRun({ experiment, trials, summary: null }, (request, running, budget) =>
+    computePrediction(budget ? { ...request, elections: 1 } : request, running, budget),
+  );
+  if (agreement === null) return failoverIn(null);
+  const { splitVoteRate, downtimeMs } = agreement.predicted;
+  return { splitVotes: splitVoteRate, p50Ms: downtimeMs.p50, p99Ms: downtimeMs.p99 };
+}
+
+const onlyCell = (sweep) => calculatedFor(cellExperiments(sweep)[0]);
+/** The range is varied where possible, because other settings are relative to it. */
+const otherAxis = (id) =>
+  SETTINGS[id].decides.some((what) => /^timeout/.test(what)) ? 'nodes' : 'electionTimeout';
+
+const ENTRY_POINTS = {
+  measure: (settings, _, engine) => printedWith(experimentIn(`--engine ${engine} ${flagsOf(settings)}`)),
+  'an experiment file': (settings, _, engine) =>
+    printedWith(parseExperiment(JSON.stringify(fieldsOf(settings, engine)), 'experiment.json')),
+  'the base of a sweep': (settings, id, engine) => {
+    const axis = otherAxis(id);
+    const flags = flagsOf(besideAxis(settings, axis));
+    return onlyCell(sweepIn(`--engine ${engine} ${flags} --vary ${axis}=${settings[axis]}`));
+  },
+  'an axis of a sweep': (settings, id, engine) =>
+    onlyCell(sweepIn(`--engine ${engine} ${flagsOf(besideAxis(settings, id))} --vary ${id}=${settings[id]}`)),
+  'a flag beside a sweep file': (settings, id, engine) => {
+    const axis = otherAxis(id);
+    const { [id]: value, ...others } = besideAxis(settings, axis);
+    const file = {
+      base: fieldsOf(others, engine),
+      axes: [{ parameter: axis, values: [settings[axis]] }],
+      heartbeat: others.heartbeat === undefined ? 'proportional' : 'fixed',
+    };
+    const { values } = readWords('sweep', SWEEP_FLAGS, wordsOf(flagsOf({ [id]: value })));
+    const sweep = parseSweep(JSON.stringify(file), 'sweep.json', undefined, {}, values);
+    return onlyCell(withFlags(sweep, values));
+  },
+};
+
+async function unlessRefused(answer) {
+  try {
+    return await answer();
+  } catch (error) {
+    if (error instanceof LabError) return REFUSED;
+    throw error;
+  }
+}
+
+describe.each(SETTING_IDS)('the setting %s', (id) => {
+  (KNOWN.includes(id) ? it.fails : it)(
+    'gives the figures of predict at every entry point that takes it',
+    async () => {
+      useSmallSamples(200);
+      const { value, beside, inPredict, effect } = CASES[id];
+      const [without, settings] = [
+        { ...BASE, ...beside },
+        { ...BASE, ...beside, [id]: value },
+      ];
+      const asked =
+        { none: without, unpredicted: BASE }[effect] ?? (inPredict ? { ...BASE, ...inPredict } : settings);
+      const expected = await predicted(asked);
+      if (effect === undefined) expect(expected).not.toEqual(await predicted(inPredict ? BASE : without));
+
+      const answers = effect === undefined && !inPredict ? { advise: await advised(settings) } : {};
+      const { belongsTo, flag } = SETTINGS[id];
+      const engines = ['simulation', 'processes'].filter((engine) =>
+        belongsTo({ engine, kind: settings.kind ?? 'leader-crash' }),
+      );
+      for (const engine of engines) {
+        for (const [name, answerTo] of Object.entries(ENTRY_POINTS)) {
+          const answer = await unlessRefused(() => answerTo(settings, id, engine));
+          const needsFlag = name !== 'an experiment file' && name !== 'an axis of a sweep';
+          if (answer !== REFUSED || flag !== undefined || !needsFlag) answers[`${name}, ${engine}`] = answer;
+        }
+      }
+      const wrong = Object.entries(answers).filter(([name, answer]) => {
+        if (answer === REFUSED) return name !== 'advise';
+        if (effect === 'unpredicted') return answer.p50Ms === expected.p50Ms;
+        return Object.keys(answer).some((key) => answer[key] !== expected[key]);
+      });
+      expect(engines).not.toEqual([]);
+      expect(Object.fromEntries(wrong), `predict gives ${JSON.stringify(expected)}`).toEqual({});
+    },
+  );
+});
