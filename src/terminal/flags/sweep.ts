@@ -84,11 +84,11 @@ export function sweepOf(flags: SweepValues): Sweep {
     base,
     axes: [...axes, ...downPerLeader(flags, base, axes)],
     stop: stopOf(flags, base.engine),
-    heartbeat: heartbeat === undefined ? 'proportional' : 'fixed',
+    heartbeat: heartbeatRule(heartbeat) ?? 'proportional',
   };
-  const isPaced = flags.nodeTimeout !== undefined && heartbeat === undefined;
+  const followsNodes = flags.nodeTimeout !== undefined && heartbeat === undefined;
   const varied = withJitterInCells(
-    isPaced ? withHeartbeatForAllNodes(checked(given)) : checked(given),
+    followsNodes ? withHeartbeatForAllNodes(checked(given)) : checked(given),
     flags,
   );
   const sweep = withPingFiles(varied, [...filesOfFlags(flags), ...files], flags.loss !== undefined);
@@ -131,10 +131,15 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
       base,
       axes,
       stop,
-      heartbeat: keepsShare ? 'proportional' : 'fixed',
+      heartbeat: heartbeatRule(heartbeat) ?? sweep.heartbeat,
     }),
     flags,
   );
+}
+
+/** A percentage follows each cell's minimum timeout, and a time does not. Undefined without the flag. */
+function heartbeatRule(heartbeat: string | undefined): Sweep['heartbeat'] | undefined {
+  return heartbeat === undefined ? undefined : heartbeat.endsWith('%') ? 'proportional' : 'fixed';
 }
 
 /** Gives a new sweep the loss of its ping files, unless it states or varies one, and says which applies. */
@@ -181,13 +186,18 @@ function withJitterInCells(sweep: Sweep, { jitter = 0 }: Partial<SweepValues>): 
  * @throws LabError `bad-argument` if a flag would change the sweep
  */
 export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): void {
+  const withFlag = (key: string, value: unknown): Sweep => ({
+    ...withFlags(sweep, { [key]: value }),
+    // Up to version 0.8.0, a percentage was stored as a fixed time, and the same flag must resume such a sweep.
+    ...(sweep.heartbeat === 'fixed' && { heartbeat: 'fixed' }),
+  });
   for (const [key, value] of Object.entries(flags)) {
     const isSame =
       key === 'engine' || key === 'system'
         ? value === sweep.base[key]
         : key === 'jitter'
           ? value === Math.max(...experimentsOf(sweep).map(({ cluster }) => splitJitter(cluster).jitterMs))
-          : isDeepStrictEqual(withFlags(sweep, { [key]: value }), withFlags(sweep, {}));
+          : isDeepStrictEqual(withFlag(key, value), withFlags(sweep, {}));
     if (isSame) continue;
     const name = typedName(key);
     throw new LabError(

@@ -187,7 +187,9 @@ describe('the default write time of a simulation', () => {
   it('heads a sweep, whose result counts the cells that it changes', async () => {
     const sweep = 'sweep --engine simulation --vary latency=1,15 --trials 10';
     const { out, err } = await raftLab(`${sweep} --out`, folder);
-    expect(out.split('\n')[0]).toBe('# simulation · write 0 ms · PreVote off · CheckQuorum off · seed 1');
+    expect(out.split('\n')[0]).toBe(
+      '# simulation · 5 nodes · heartbeat 75 ms · write 0 ms · PreVote off · CheckQuorum off · seed 1',
+    );
     expect(out).toMatch(/\n# Simulated writes take no time .* by more than a fifth in 1 of 2 cells\./);
     expect(err).not.toContain(REMARK);
     expect((await raftLab(`${sweep} --json --out`, folder)).err).toContain(REMARK);

@@ -17,7 +17,7 @@ import { withDelayLabels } from '../../../shared/delays/distribution';
 import { summaryWords } from '../../../shared/results/metricWords';
 import { sharesInWords } from '../../../shared/results/whoWins';
 import { flagOf } from '../../../shared/settings/settings';
-import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
+import { baseFacts, sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { cappedInCell, cappedInSweep } from '../../../shared/sweep/cappedCells';
 import { cellLossesInWords } from '../../../shared/sweep/fileLoss';
 import { experimentOfCell } from '../../../shared/sweep/grid';
@@ -117,7 +117,12 @@ export function sweepAsLines(data: SweepData, onWrites: string | null = null): s
 }
 
 function baseLine(sweep: Sweep): string {
-  return [sweep.base.engine, ...sweepAssumptions(sweep), `seed ${sweep.base.seed}`].join(' · ');
+  const { engine, cluster, seed } = sweep.base;
+  // A list of sites does not show the node count, nor a range the heartbeat that goes with it.
+  const implied = baseFacts(sweep).flatMap(([name, value]) =>
+    name === 'nodes' ? plural(cluster.nodes, 'node') : name === 'heartbeat' ? `${name} ${value}` : [],
+  );
+  return [engine, ...implied, ...sweepAssumptions(sweep), `seed ${seed}`].join(' · ');
 }
 
 function lineOf(sweep: Sweep, cell: SweepCell, loss?: string): string {

@@ -1,0 +1,42 @@
+// @module-tag slow
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { SweepLog } from '../../../src/lab/sweep/sweepLog';
+import { folderForSuite } from '../../folders';
+import { raftLab, sweepIn } from './raftLab';
+
+const folder = folderForSuite();
+
+async function sweep(flags) {
+  const said = await raftLab(`sweep --concurrency 1 ${flags} --out`, folder);
+  expect(said.code, said.err).toBe(0);
+  return said.out;
+}
+
+describe('a heartbeat given as a percentage', () => {
+  const FLAGS = '--engine simulation --trials 5 --nodes 3 --loss 5% --vary election-timeout=1000-2000';
+
+  async function resumed(stored, flags) {
+    const log = await SweepLog.create(folder, stored, '0.8.0');
+    await log.close();
+    return raftLab(`sweep ${flags} --resume`, log.folder);
+  }
+
+  it('follows the minimum timeout of each cell', async () => {
+    const out = await sweep(`${FLAGS} --heartbeat 50%`);
+    expect(out).toContain('heartbeat 50% of the minimum timeout');
+    expect(out).toMatch(/1000-2000 .* 4[12]\d per day/);
+  });
+
+  it('resumes a sweep of version 0.8.0 with the time that it began with', async () => {
+    const { code, out } = await resumed(sweepIn(`${FLAGS} --heartbeat 75`), '--heartbeat 50%');
+    expect([code, out]).toEqual([0, expect.stringContaining('· heartbeat 75 ms ·')]);
+  });
+
+  it('resumes its own sweep, which another heartbeat does not', async () => {
+    const stored = sweepIn(`${FLAGS} --heartbeat 50%`);
+    expect((await resumed(stored, '--heartbeat 50%')).code).toBe(0);
+    for (const other of ['75', '20%']) expect((await resumed(stored, `--heartbeat ${other}`)).code).toBe(2);
+  });
+});
