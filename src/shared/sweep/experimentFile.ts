@@ -8,7 +8,7 @@ import { defaultSeed } from '../experiment/seed';
 import { clusterSettingsSchema } from '../cluster/settings';
 import { durationMs } from '../basics/quantity';
 import { overruledSettings } from '../settings/overruled';
-import { SETTING_IDS, SETTINGS } from '../settings/settings';
+import { SETTING_IDS, SETTINGS, type SettingId } from '../settings/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFields';
 import { withFieldsRead } from '../files/fieldForms';
@@ -74,7 +74,7 @@ export function parseExperiment(
   };
   const load = (given: unknown): unknown => withFilesRead(given, read);
   const experiment = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, load, complete }, warn), written);
-  return hasCap(written) ? experiment : withDefaultCap(experiment);
+  return states(written, 'trialCap') ? experiment : withDefaultCap(experiment);
 }
 
 /**
@@ -101,7 +101,7 @@ export function parseSweep(
   };
   const load = (given: unknown): unknown => withFilesRead(given, read);
   const parsed = parseFile(text, name, { ...SWEEP, load, complete }, warn);
-  const sweep = hasCap(base) ? parsed : withDefaultCapOfCells(parsed);
+  const sweep = states(base, 'trialCap') ? parsed : withDefaultCapOfCells(parsed);
   if (later.durability !== undefined || sweep.axes.some(({ parameter }) => parameter === 'durability'))
     return sweep;
   const fast = (later.fast ?? sweep.base.fast) === true && sweep.base.system === undefined;
@@ -111,38 +111,21 @@ export function parseSweep(
 
 /** Applies the default disk settings unless the file sets `cluster.durability`. @param written the file's raw fields */
 function withDefaultDisk(experiment: Experiment, written: unknown): Experiment {
-  return states(written, 'cluster', 'durability')
+  return states(written, 'durability')
     ? experiment
-    : withChargedWrites(experiment, states(written, 'environment', 'persist'));
+    : withChargedWrites(experiment, states(written, 'persist'));
 }
 
-function states(written: unknown, group: string, key: string): boolean {
-  return isRecord(written) && isRecord(written[group]) && key in written[group];
+/** @param written the raw fields of an experiment file, or of a sweep file's `base` */
+function states(written: unknown, id: SettingId): boolean {
+  const fieldOf = (fields: unknown, key: string): unknown => (isRecord(fields) ? fields[key] : undefined);
+  return SETTINGS[id].path.split('.').reduce(fieldOf, written) !== undefined;
 }
 
-/** Whether a valid experiment or sweep file sets the write time. Once parsed, a stated 0 equals the default. */
-export function statesWriteTime(text: string, name: string): boolean {
-  return states(experimentIn(text, name), 'environment', 'persist');
-}
-
-/** Whether a valid experiment or sweep file sets the cluster's loss, even to 0. */
-export function statesLoss(text: string, name: string): boolean {
-  return states(experimentIn(text, name), 'cluster', 'loss');
-}
-
-/** Whether a valid experiment or sweep file sets the time cap. */
-export function statesCap(text: string, name: string): boolean {
-  return hasCap(experimentIn(text, name));
-}
-
-function hasCap(written: unknown): boolean {
-  return isRecord(written) && 'trialCapMs' in written;
-}
-
-/** Returns the raw fields of an experiment file, or of a sweep file's `base`. */
-function experimentIn(text: string, name: string): unknown {
+/** Whether a valid experiment or sweep file states a setting. Once parsed, a stated default equals an omitted one. */
+export function statesSetting(text: string, name: string, id: SettingId): boolean {
   const { given } = readYaml(text, { name, empty: EMPTY, prepare });
-  return isRecord(given) ? (given['base'] ?? given) : null;
+  return states(isRecord(given) ? (given['base'] ?? given) : null, id);
 }
 
 function completeSweep(given: unknown): unknown {

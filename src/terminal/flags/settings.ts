@@ -89,7 +89,7 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
     latency: flags.latency?.text,
     places: flags.places?.text,
     loss: flags.loss ?? (base === undefined ? String(lossOf(filesOfFlags(flags))) : undefined),
-    nodes: flags.nodes ?? sitesIn(flags.places?.text),
+    nodes: flags.nodes ?? nodesForSites(flags),
     nodeTimeouts: flags.nodeTimeout,
   };
   const applied = SETTING_IDS.reduce<Experiment>(
@@ -112,9 +112,9 @@ export function filesOfFlags({ latency, places }: Pick<SettingTexts, 'latency' |
 }
 
 /** Returns the node count implied by `--places`, which is the default for `--nodes`. */
-function sitesIn(places: string | undefined): string | undefined {
-  const count = parsePlaces(places ?? '')?.sites.length;
-  return count === undefined ? undefined : String(count);
+export function nodesForSites({ places }: Pick<SettingTexts, 'places'>, fewest = 0): string | undefined {
+  const count = parsePlaces(places?.text ?? '')?.sites.length;
+  return count === undefined ? undefined : String(Math.max(count, fewest));
 }
 
 function usualOf(id: SettingId): string {

@@ -30,7 +30,7 @@ import {
 } from '../commandLine/flag';
 import { fileReader } from './delay';
 import { notePingFiles } from './pingFiles';
-import { filesOfFlags } from './settings';
+import { filesOfFlags, nodesForSites } from './settings';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
 import { reportUnusedFlags } from './unusedFlags';
@@ -101,13 +101,19 @@ export function sweepOf(flags: SweepValues): Sweep {
  * file is parsed.
  *
  * @param flags only the flags given on the command line
+ * @param statedNodes the node count of the file, which `--places` raises only for more sites. 0 if it states none.
  * @throws LabError `bad-argument`
  */
-export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
+export function withFlags(
+  sweep: Sweep,
+  flags: Partial<SweepValues>,
+  statedNodes = sweep.base.cluster.nodes,
+): Sweep {
   const { name = sweep.name, heartbeat, trials, precision: wanted } = flags;
   refuseVaried(flags, sweep.axes);
   const keepsShare = heartbeat === undefined && sweep.heartbeat === 'proportional';
-  const base = overridden(sweep.base, { ...flags, jitter: undefined }, (changed) =>
+  const nodes = flags.nodes ?? nodesForSites(flags, statedNodes);
+  const base = overridden(sweep.base, { ...flags, nodes, jitter: undefined }, (changed) =>
     keepsShare ? withProportionalHeartbeat(changed, sweep.base) : changed,
   );
   const stop =

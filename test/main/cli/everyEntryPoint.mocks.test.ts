@@ -86,7 +86,7 @@ const CASES = {
 };
 
 /** The settings on which the entry points do not agree yet. */
-const KNOWN = ['places', 'candidateTimeout', 'down', 'checkQuorum', 'persist'];
+const KNOWN = ['candidateTimeout', 'down', 'checkQuorum', 'persist'];
 
 const REFUSED = 'refused';
 

@@ -40,3 +40,22 @@ describe('a heartbeat given as a percentage', () => {
     for (const other of ['75', '20%']) expect((await resumed(stored, `--heartbeat ${other}`)).code).toBe(2);
   });
 });
+
+describe('the node count of a sweep over sites', () => {
+  it.each([
+    ['{ nodes: 5 }', 'a+b+c@10', 5],
+    ['{ nodes: 3 }', 'a+a+b+b+c@10', 5],
+    ['{}', 'a+b+c@10', 3],
+    ['{ places: a+a+b+b+c@10 }', 'a+b+c@10', 3],
+    ['{ nodes: 5 }', 'a+b+c@10 --nodes 7', 7],
+  ])('with %s in the file and --places %s is %i', async (cluster, places, nodes) => {
+    const file = join(folder, 'sites.yaml');
+    const axes = '[{ parameter: preVote, values: [off] }]';
+    writeFileSync(file, `base: { engine: simulation, cluster: ${cluster} }\naxes: ${axes}`);
+    expect(await sweep(`${file} --trials 5 --places ${places}`)).toContain(`· ${nodes} nodes ·`);
+  });
+
+  it('stays 5 if the sites vary, and the result says so', async () => {
+    expect(await sweep('--engine simulation --trials 5 --vary places=a+b+c@10')).toContain('· 5 nodes ·');
+  });
+});

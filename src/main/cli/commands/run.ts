@@ -1,5 +1,5 @@
 import { readTextFile } from '../../../lab/basics/inputFile';
-import { parseExperiment, statesLoss, statesWriteTime } from '../../../shared/sweep/experimentFile';
+import { parseExperiment, statesSetting } from '../../../shared/sweep/experimentFile';
 import { withFileLoss } from '../../../shared/sweep/fileLoss';
 import { command, one } from '../../../terminal/commandLine/command';
 import { fileReader } from '../../../terminal/flags/delay';
@@ -15,8 +15,8 @@ export const run = command({
     const text = readTextFile(path, 'experiment');
     const { read, files } = fileReader(path);
     const written = parseExperiment(text, path, note, defaultTrialsFor(flags.target), read);
-    const experiment = statesLoss(text, path) ? written : withFileLoss(written, files);
+    const experiment = statesSetting(text, path, 'loss') ? written : withFileLoss(written, files);
     notePingFiles(files, [experiment]);
-    return measureAndPrint(experiment, flags, context, statesWriteTime(text, path));
+    return measureAndPrint(experiment, flags, context, statesSetting(text, path, 'persist'));
   },
 });

@@ -16,7 +16,7 @@ import { withDelayLabels } from '../../../shared/delays/distribution';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { countsOf, halfWidthOf, wantedHalfWidth } from '../../../shared/results/stopRule';
 import { unknownOutcomesInSweep } from '../../../shared/results/unknownOutcomes';
-import { parseSweep, statesCap, statesLoss, statesWriteTime } from '../../../shared/sweep/experimentFile';
+import { parseSweep, statesSetting } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import { withDefaultCapOfCells, type Sweep } from '../../../shared/sweep/sweep';
 import type { SweepData } from '../../../shared/sweep/sweepData';
@@ -96,7 +96,7 @@ export const sweep = command({
       const mayBeChosen =
         flags.resume !== undefined ||
         flags.persist !== undefined ||
-        (source !== null && statesWriteTime(source.text, source.path));
+        (source !== null && statesSetting(source.text, source.path, 'persist'));
       for (const repair of log.repairs) note(repair);
       const flagged = SETTING_IDS.filter((id) => typed.includes(id));
       for (const remark of remarksOnSettings(log.sweep, typedName, flagged)) note(remark);
@@ -245,13 +245,16 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
   const { engine, system, trialCap } = given;
   const instead = { ...(engine && { engine }), ...(system && { system }) };
   const { read, files } = fileReader(path);
+  const written = parseSweep(text, path, note, instead, given, read);
   const wanted = withPingFiles(
-    withFlags(parseSweep(text, path, note, instead, given, read), given),
+    withFlags(written, given, statesSetting(text, path, 'nodes') ? written.base.cluster.nodes : 0),
     [...filesOfFlags(given), ...files],
-    given.loss !== undefined || statesLoss(text, path),
+    given.loss !== undefined || statesSetting(text, path, 'loss'),
   );
   reportUnusedFlags(given, experimentsOf(wanted));
-  return trialCap !== undefined || statesCap(text, path) ? wanted : withDefaultCapOfCells(wanted);
+  return trialCap !== undefined || statesSetting(text, path, 'trialCap')
+    ? wanted
+    : withDefaultCapOfCells(wanted);
 }
 
 function report(log: SweepLog, asJson: boolean, onWrites: string | null): string {
