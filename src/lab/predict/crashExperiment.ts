@@ -1,3 +1,4 @@
+import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
 import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import type { ClusterTiming } from '../../shared/systems/elections';
@@ -12,13 +13,13 @@ export function crashExperiment(
 ): Experiment {
   const { nodes, latency, places, loss, clientLoadPerSecond = 0 } = environment;
   const { persist, timerNoise, timerQuantumMs, timerPhase, leader, down } = environment;
-  const maximumsMs = [timing.electionTimeoutMaxMs, ...(nodeTimeouts ?? []).map(({ range }) => range.maxMs)];
+  const timeoutMs = longestTimeoutMs({ ...timing, nodes, nodeTimeouts }, candidateTimeout);
   return experimentSchema.parse({
     engine: 'simulation',
     cluster: { ...DEFAULT_SETTINGS, ...timing, nodes, latency, places, loss, clientLoadPerSecond },
     environment: { persist, timerNoise, timerQuantumMs, timerPhase },
     conditions: { leader, down, candidateTimeout, nodeTimeouts: nodeTimeouts ?? [] },
     ...run,
-    trialCapMs: Math.max(1000, LONGEST_IN_TIMEOUTS * Math.max(...maximumsMs)),
+    trialCapMs: Math.max(1000, LONGEST_IN_TIMEOUTS * timeoutMs),
   });
 }

@@ -106,7 +106,8 @@ export class Stabiliser {
   }
 
   get #patienceMs(): number {
-    return PATIENCE_MS + PATIENCE_TIMEOUTS * longestTimeoutMs(this.#cluster.settings);
+    const { settings, tuning } = this.#cluster;
+    return PATIENCE_MS + PATIENCE_TIMEOUTS * longestTimeoutMs(settings, tuning.candidateRange);
   }
 
   async #wait(signal: AbortSignal): Promise<Leadership | null> {

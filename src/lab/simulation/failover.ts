@@ -86,8 +86,8 @@ export class Failovers {
     this.#crashed.node = environment.leader ?? present[0] ?? 1;
     this.#servers = [this.#anyServer, ...present.slice(2).map((_, i) => newServer(i + 3, rules))];
     this.#majority = majorityOf(environment.nodes);
-    const longestMs = (rules.ofNodes ?? [rules]).map(({ follower }) => waitQuantile(follower, 1));
-    this.#capMs = longestInTimeouts * Math.max(...longestMs);
+    const waits = (rules.ofNodes ?? [rules]).flatMap(({ follower, candidate }) => [follower, candidate]);
+    this.#capMs = longestInTimeouts * Math.max(...waits.map((wait) => waitQuantile(wait, 1)));
   }
 
   /**

@@ -1,6 +1,4 @@
 import type { NodeId } from '../../shared/basics/ids';
-import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
-import { settingsOf } from '../../shared/experiment/liveSettings';
 import { clientColumns, clientDowntimeMs } from '../trial/clientMetrics';
 import { connected } from '../trial/faultHistory';
 import { finishObservation, finishTrial, type FinishedTrial, type KindColumns } from '../trial/finishedTrial';
@@ -87,7 +85,7 @@ export class TrialAttempt {
     const { heartbeatMs } = experiment.cluster;
     this.start();
     cluster.step(leader, { type: 'campaign' });
-    const patienceMs = PATIENCE_TIMEOUTS * longestTimeoutMs(settingsOf(experiment));
+    const patienceMs = PATIENCE_TIMEOUTS * this.simulator.longestTimeoutMs;
     while (observer.stability === null && cluster.nextEventMs <= patienceMs) cluster.advance();
     const heartbeats = 1 + this.simulator.initial.warmUpHeartbeats.linksOnly;
     this.advanceTo(cluster.nowMs + heartbeats * heartbeatMs);

@@ -1,5 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
+import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
 import { remedyForBriefLeaders } from '../../shared/cluster/remarks';
 import { nodeTiming, timingOf, type Timing } from '../../shared/cluster/settings';
 import { medianOf } from '../../shared/delays/delayTail';
@@ -180,11 +181,7 @@ export class TrialSimulator {
   }
 
   get longestTimeoutMs(): number {
-    return this.#timings.reduce(
-      (longest, { electionTimeoutMaxMs, candidateTimeout }) =>
-        Math.max(longest, electionTimeoutMaxMs, candidateTimeout?.maxMs ?? 0),
-      0,
-    );
+    return longestTimeoutMs(settingsOf(this.experiment), this.experiment.conditions.candidateTimeout);
   }
 
   clock(id: NodeId): ServerClock {

@@ -48,9 +48,10 @@ export function preferredNodes(settings: Ranges): NodeId[] {
   return nodes.length === all.length ? [] : nodes;
 }
 
-/** Returns the highest maximum timeout of any node, ms. */
-export function longestTimeoutMs(settings: Ranges): number {
-  return Math.max(...serverIds(settings.nodes).map((node) => rangeOfNode(settings, node).maxMs));
+/** Returns the highest maximum timeout of any node, as a follower or as a candidate, ms. */
+export function longestTimeoutMs(settings: Ranges, candidateTimeout: TimeoutRange | null = null): number {
+  const maximumsMs = serverIds(settings.nodes).map((node) => rangeOfNode(settings, node).maxMs);
+  return Math.max(...maximumsMs, candidateTimeout?.maxMs ?? 0);
 }
 
 /** Returns the settings of a cluster in which every node has the lowest minimum and the lowest maximum. */

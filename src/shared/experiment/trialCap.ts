@@ -45,8 +45,10 @@ export function electionMs(experiment: Experiment, timeoutMs = firstTimeoutMs(ex
 /** Returns the cap of an experiment for which nobody entered one, ms. */
 export function defaultCapMs(experiment: Experiment): number {
   if (KIND_TRAITS[experiment.kind].observes) return DEFAULT_TRIAL_CAP_MS;
+  // After a split vote, the candidates' range decides when the next election starts.
+  const timeoutMs = Math.max(firstTimeoutMs(experiment), experiment.conditions.candidateTimeout?.maxMs ?? 0);
   const timeFor = (elections: number): number =>
-    (experiment.outageMs ?? 0) + elections * electionMs(experiment);
+    (experiment.outageMs ?? 0) + elections * electionMs(experiment, timeoutMs);
   if (timeFor(ELECTIONS_IN_USUAL_CAP) <= DEFAULT_TRIAL_CAP_MS) return DEFAULT_TRIAL_CAP_MS;
   return Math.min(MAX_TRIAL_MS, 1000 * Math.ceil(timeFor(ELECTIONS_IN_GROWN_CAP) / 1000));
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { folderForSuite } from '../../folders';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 import { raftLab, sweepIn } from './raftLab';
 
 const folder = folderForSuite();
@@ -57,5 +58,27 @@ describe('the node count of a sweep over sites', () => {
 
   it('stays 5 if the sites vary, and the result says so', async () => {
     expect(await sweep('--engine simulation --trials 5 --vary places=a+b+c@10')).toContain('· 5 nodes ·');
+  });
+});
+
+describe('candidates that wait far longer than followers', () => {
+  const FLAGS =
+    '--nodes 3 --latency 5 --persist 1 --election-timeout 50-100 --heartbeat 10 --trials 1000 --json';
+
+  it.each([
+    ['the failover model', ''],
+    ['the Raft core', '--timer-quantum 1 --timer-phase 0'],
+  ])('elect a leader after every crash on %s', async (_, flags) => {
+    useSmallSamples();
+    const { out } = await raftLab(`predict ${FLAGS} --candidate-timeout 4000-6000 ${flags}`);
+    const { capped, downtimeMs } = JSON.parse(out).simulated;
+    expect(capped).toBe(0);
+    expect(downtimeMs.p99 / 5600).toBeCloseTo(1, 1);
+  });
+
+  it('fit into the default cap of a measurement', async () => {
+    const flags = `${FLAGS} --candidate-timeout 40000-60000 --engine simulation --concurrency 1`;
+    const { downtimeMs } = JSON.parse((await raftLab(`measure ${flags} --out`, folder)).out);
+    expect(downtimeMs.p99 / 56_000).toBeCloseTo(1, 1);
   });
 });

@@ -1,3 +1,5 @@
+import { longestTimeoutMs } from '../../../shared/cluster/nodeTimeouts';
+import { settingsOf } from '../../../shared/experiment/liveSettings';
 import type { FinishedTrial, KindColumns } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 
@@ -25,7 +27,8 @@ export async function untilReturned(
 ): Promise<FinishedTrial> {
   const { observer, experiment, leadership } = attempt;
   const capMs = scheduledMs + experiment.trialCapMs;
-  const everybodyStoodMs = returnedMs + longestTimeoutMs(attempt) + experiment.cluster.heartbeatMs;
+  const timeoutMs = longestTimeoutMs(settingsOf(experiment), experiment.conditions.candidateTimeout);
+  const everybodyStoodMs = returnedMs + timeoutMs + experiment.cluster.heartbeatMs;
   await attempt.waitUntil(Math.min(capMs, everybodyStoodMs));
   await attempt.untilCap(() => {
     const recoveredMs = observer.recovery?.sinceMs ?? returnedMs;
@@ -34,15 +37,6 @@ export async function untilReturned(
   attempt.requireNoElectionBefore(what);
   observer.recoverWithOldLeader(leadership, returnedMs);
   return attempt.finish(columns());
-}
-
-function longestTimeoutMs({ experiment }: TrialAttempt): number {
-  const { candidateTimeout, nodeTimeouts } = experiment.conditions;
-  return Math.max(
-    experiment.cluster.electionTimeoutMaxMs,
-    candidateTimeout?.maxMs ?? 0,
-    ...nodeTimeouts.map(({ range }) => range.maxMs),
-  );
 }
 
 /** Returns when a link change sent now can take effect: at `wantedMs`, or on delivery if later. Cluster ms. */
