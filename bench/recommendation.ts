@@ -1,8 +1,9 @@
 import { coreCrashes } from '../src/lab/predict/coreCrashes';
 import { crashExperiment } from '../src/lab/predict/crashExperiment';
 import { recommendRange } from '../src/lab/predict/recommendRange';
-import { DEFAULT_SETTINGS, timingOf } from '../src/shared/cluster/settings';
+import { DEFAULT_SETTINGS } from '../src/shared/cluster/settings';
 import { clusterQuestion } from '../src/shared/predict/adviceInputs';
+import { describeCluster } from '../src/shared/predict/description';
 import { atMost, told, type Figure } from './figure';
 
 const LIMIT_S = 2;
@@ -24,12 +25,9 @@ function secondsFor(work: () => unknown): number {
 export function recommendation(): Promise<Figure[]> {
   const figures = CLUSTERS.flatMap(({ ms, ...cluster }) => {
     const settings = { ...DEFAULT_SETTINGS, ...cluster, latency: { kind: 'fixed', ms } } as const;
-    const question = clusterQuestion(settings, null);
+    const question = clusterQuestion(describeCluster(settings), null);
     const seconds = secondsFor(() => recommendRange(question));
-    const experiment = crashExperiment(timingOf(settings), question.environment, {
-      trials: SAMPLE.elections,
-      seed: 1,
-    });
+    const experiment = crashExperiment(question.cluster, { trials: SAMPLE.elections, seed: 1 });
     const ratio = seconds / secondsFor(() => coreCrashes(experiment, SAMPLE));
     return [
       atMost(`range for ${cluster.nodes} nodes at ${ms} ms, loss ${cluster.loss}`, seconds, LIMIT_S, 's'),

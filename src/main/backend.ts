@@ -41,6 +41,7 @@ import { SweepLog } from '../lab/sweep/sweepLog';
 import { splitVoteTrials, tracedTrials, traceTrial } from '../lab/replay/trialTrace';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import { clusterQuestion } from '../shared/predict/adviceInputs';
+import { describeCluster } from '../shared/predict/description';
 import type { Experiment } from '../shared/experiment/experiment';
 import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
@@ -69,7 +70,7 @@ const makeCellReport: MakeReport = async (folder, runId) =>
     await readRunReport(
       folder,
       runId,
-      (request, running) => predict({ ...request, elections: 0 }, running),
+      (question, running) => predict({ ...question, elections: 0 }, running),
       caveats,
     ),
   );
@@ -177,7 +178,7 @@ export function labBackend({
         foldersOf: async (parts) => (await openParts(parts)).map(({ folder }) => folder),
         untilQuiet: predictions.untilQuiet,
       }),
-    predict: (request, running) => predictions.run((flag) => predict(request, running, undefined, flag)),
+    predict: (question, running) => predictions.run((flag) => predict(question, running, undefined, flag)),
     cancelPredictions: predictions.cancel,
     sweeps: {
       create: async (sweep) => {
@@ -213,9 +214,9 @@ export function labBackend({
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) =>
-        predictions.run((flag) => recommend(clusterQuestion(settings, target), flag)),
+        predictions.run((flag) => recommend(clusterQuestion(describeCluster(settings), target), flag)),
       prefer: (request) => predictions.run(() => prefer(request)),
-      stability: (cluster) => Promise.resolve(stabilityOf(cluster)),
+      stability: (cluster) => Promise.resolve(stabilityOf(describeCluster(cluster))),
       forecast: ({ settings, system, faults: own = NO_FAULTS }) =>
         predictions.run((flag) => forecast(experimentOf({ settings, system, own }), flag)),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>

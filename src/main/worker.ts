@@ -12,13 +12,13 @@ if (port === null) throw new Error('worker.js is started by the lab, as a worker
 
 // Prediction code is imported on demand, because a simulation starts one worker thread per processor.
 const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
-  predict: (request, running, budgetEvents, flag) =>
+  predict: (question, running, budgetEvents, flag) =>
     cancellable(flag, async () =>
-      (await import('../lab/predict/computePrediction')).computePrediction(request, running, budgetEvents),
+      (await import('../lab/predict/computePrediction')).computePrediction(question, running, budgetEvents),
     ),
   recommend: (question, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/recommendRange')).recommendRange(question)),
-  prefer: async (...args) => (await import('../lab/predict/preferLeaders')).preferLeaders(...args),
+  prefer: async (...args) => (await import('../lab/predict/preferLeaders')).settingsPreferring(...args),
   forecast: (experiment, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).forecastOf(experiment)),
   risks: async (experiment) => (await import('../lab/predict/forecast')).risksIn(experiment),

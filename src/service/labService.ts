@@ -4,7 +4,7 @@ import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientComm
 import type { EntryHolders } from '../shared/cluster/logView';
 import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
 import type { StorageCall } from '../shared/contract/storageCalls';
-import type { Prediction, PredictRequest } from '../shared/predict/prediction';
+import type { Prediction, PredictQuestion, PredictRequest } from '../shared/predict/prediction';
 import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
 import type { WantedCluster } from '../shared/cluster/wantedCluster';
 import type { SafetyReport } from '../shared/safety/safetyReport';
@@ -37,7 +37,7 @@ export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C>, Me
   readonly programs: ProgramStorage;
   /** Sends a user's client command to the cluster and resolves with its final outcome. */
   command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
-  predict(request: PredictRequest, running: RunningCluster | null): Promise<Prediction>;
+  predict(question: PredictQuestion, running: RunningCluster | null): Promise<Prediction>;
   /** Ends the pending predictions of Live. Windows ask again for those that they still need. */
   cancelPredictions(): void;
   readonly sweeps: SweepStorage;

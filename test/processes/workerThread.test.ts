@@ -11,11 +11,12 @@ import type { FinishedTrial } from '../../src/lab/trial/finishedTrial';
 import { WorkerThread } from '../../src/lab/threads/workerThread';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
+import { describeCluster } from '../../src/shared/predict/description';
 import { WORKER_ENTRY } from './support';
 
 /** A budget that no simulation here uses up. */
 const UNHURRIED_MS = 60_000;
-const request = { settings: DEFAULT_SETTINGS, elections: 200, seed: 3 };
+const request = { cluster: describeCluster(DEFAULT_SETTINGS), elections: 200, seed: 3 };
 let thread: WorkerThread<PredictCalls> | null = null;
 afterEach(async () => {
   await thread?.close();
@@ -30,7 +31,11 @@ describe('predictions in a thread', () => {
     const pending = new PendingPredictions();
     const ask = (asked) =>
       pending.run((flag) => used.ask((calls) => calls.predict(asked, null, Infinity, flag)));
-    const endless = ask({ settings: { ...DEFAULT_SETTINGS, ...change }, elections: 100_000, seed: 1 });
+    const endless = ask({
+      cluster: describeCluster({ ...DEFAULT_SETTINGS, ...change }),
+      elections: 100_000,
+      seed: 1,
+    });
     pending.cancel();
     const next = ask(request);
     await expect(endless).rejects.toMatchObject({ code: 'cancelled' });

@@ -57,7 +57,7 @@ import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice, fakeRecommendation, fakeTradeOff } from './fakeAdvice';
 import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
-import { preferLeaders } from '../../src/lab/predict/preferLeaders';
+import { settingsPreferring } from '../../src/lab/predict/preferLeaders';
 import { stabilityOf } from '../../src/lab/predict/stability';
 import { FakeComparison } from './fakeComparison';
 import { FakeCluster } from './fakeCluster';
@@ -67,6 +67,7 @@ import { FakeScenarios } from './fakeScenarios';
 import { FakeSweeps, HERE } from './fakeSweeps';
 import { threeServers } from './timeline/trace';
 import { withChargedWrites } from '../../src/shared/experiment/chargedWrites';
+import { describeCluster } from '../../src/shared/predict/description';
 
 export interface FakeOptions {
   readonly settings?: Partial<ClusterSettings>;
@@ -421,9 +422,10 @@ export class FakeLab implements LabApi {
   };
 
   readonly prefer: LabApi['prefer'] = ({ settings, nodes }) =>
-    Promise.resolve(preferLeaders(settings, nodes));
+    Promise.resolve(settingsPreferring(settings, nodes));
 
-  readonly stability: LabApi['stability'] = (cluster) => Promise.resolve(stabilityOf(cluster));
+  readonly stability: LabApi['stability'] = (cluster) =>
+    Promise.resolve(stabilityOf(describeCluster(cluster)));
 
   readonly forecast: LabApi['forecast'] = (request) => {
     this.calls.push({ name: 'forecast', argument: request });
@@ -779,7 +781,7 @@ export class FakeLab implements LabApi {
     const run = this.runs.find((candidate) => candidate.runId === runId);
     return run === undefined
       ? Promise.reject(new Error(`There is no run ${runId}.`))
-      : agreementOfRun(run, (request) => fakePrediction(request, true));
+      : agreementOfRun(run, ({ cluster, ...size }) => fakePrediction({ settings: cluster, ...size }, true));
   }
 
   exportComparison(request: ComparisonRequest): Promise<FileOffer> {
@@ -991,7 +993,7 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
       floorMs: s.electionTimeoutMinMs - s.heartbeatMs + 3 * delay,
     },
     assumptions: ['equal logs', 'fixed latency', 'no loss', 'no disk time'],
-    spurious: expectedSpurious(s, null),
+    spurious: expectedSpurious(describeCluster(s), null),
     simulated:
       simulate && elections > 0
         ? {

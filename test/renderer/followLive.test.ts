@@ -10,10 +10,12 @@ import { useTuningStore } from '../../src/renderer/state/tuning/tuningStore';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { preferencesSchema, type Preferences } from '../../src/shared/contract/preferences';
 import { withFast } from '../../src/shared/experiment/chargedWrites';
-import { DEFAULT_GOAL } from '../../src/shared/predict/advice';
+import { timeoutsOf, DEFAULT_GOAL } from '../../src/shared/predict/advice';
 import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../src/shared/sweep/grid';
+import { describeCluster } from '../../src/shared/predict/description';
+import { adviceEnvironmentOf } from '../../src/shared/predict/adviceEnvironment';
 import { memoryStorage } from '../service/memoryStorage';
 import { click, oneWindow, settle, type } from './support';
 
@@ -47,6 +49,14 @@ const followSwitch = (): HTMLElement =>
       .htmlFor,
   )!;
 
+/** Returns what an Advisor that follows these settings must ask, without the keys that have no value. */
+function askedFor(settings, target) {
+  const { cluster, ...goals } = clusterQuestion(describeCluster(settings), target);
+  return JSON.parse(
+    JSON.stringify({ ...goals, environment: adviceEnvironmentOf(cluster), current: timeoutsOf(cluster) }),
+  );
+}
+
 describe('the Advisor for an implementation of one’s own', () => {
   async function own(change: Partial<ClusterSettings> = LAN) {
     const open = await withLive(change);
@@ -57,13 +67,13 @@ describe('the Advisor for an implementation of one’s own', () => {
 
   it('asks Live’s question, with its target, and again after a change on Live', async () => {
     const { settings, button } = await own();
-    expect(lastCall('advise')).toMatchObject(clusterQuestion(settings, null));
+    expect(lastCall('advise')).toMatchObject(askedFor(settings, null));
     expect(followSwitch().getAttribute('aria-checked')).toBe('true');
     await click(button('Runs'));
     useMeasurementStore().target = 0.005;
     await retune({ preVote: true });
     await click(button('Advisor'));
-    expect(lastCall('advise')).toMatchObject(clusterQuestion({ ...settings, preVote: true }, 0.005));
+    expect(lastCall('advise')).toMatchObject(askedFor({ ...settings, preVote: true }, 0.005));
   });
 
   it('keeps the other values at the first edit, and then ignores Live, also after a restart', async () => {
@@ -73,7 +83,7 @@ describe('the Advisor for an implementation of one’s own', () => {
     await type(field('Message loss'), '2');
     expect(followSwitch().getAttribute('aria-checked')).toBe('false');
     const { advisor } = await restart(LAN);
-    expect(advisor.request).toMatchObject(clusterQuestion({ ...settings, loss: 0.02 }, 0.005));
+    expect(advisor.request).toMatchObject(askedFor({ ...settings, loss: 0.02 }, 0.005));
   });
 
   it('goes on following after a goal is set, and after a restart', async () => {
@@ -104,7 +114,7 @@ describe('the Advisor for an implementation of one’s own', () => {
     const before = { ...FIRST_ENVIRONMENT, stallMs: 90, files: { latency: file, write: file } };
     advisor.form = before;
     await click(button('From the live cluster'));
-    const { environment } = clusterQuestion(settings, null);
+    const { environment } = askedFor(settings, null);
     const duration = { kind: 'exponential', meanMs: 90 };
     expect(advisor.request.environment).toEqual({ ...environment, stalls: { perDay: 24, duration } });
     await click(button('Undo'));
@@ -117,7 +127,7 @@ describe('the Advisor for an implementation of one’s own', () => {
     advisor.stateGoal('splitVotes', 0.2);
     await settle();
     await click(followSwitch());
-    expect(advisor.request.environment).toEqual(clusterQuestion(settings, null).environment);
+    expect(advisor.request.environment).toEqual(askedFor(settings, null).environment);
     expect(advisor.request.statedGoals).toEqual([]);
   });
 
@@ -136,7 +146,7 @@ describe('the Advisor for an implementation of one’s own', () => {
     useTuningStore().planSystem('etcd');
     await settle();
     expect(text()).toContain('Live runs etcd, so only its nodes and network are taken.');
-    expect(advisor.request).toMatchObject(clusterQuestion({ ...FIRST_SETTINGS, ...LAN }, null));
+    expect(advisor.request).toMatchObject(askedFor({ ...FIRST_SETTINGS, ...LAN }, null));
   });
 });
 

@@ -11,11 +11,13 @@ import { SWEEP_PRESETS, sweepFor } from '../../src/renderer/state/experiments/sw
 import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { parsePlaces } from '../../src/shared/delays/placesText';
 import { adviceRequestSchema, DEFAULT_GOAL, timeoutsOf } from '../../src/shared/predict/advice';
-import { clusterEnvironment, clusterQuestion } from '../../src/shared/predict/adviceInputs';
+import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
 import { cellExperiments } from '../../src/shared/sweep/grid';
 import { sweepSchema } from '../../src/shared/sweep/sweep';
 import { usualSettings } from '../../src/shared/systems/measured';
 import { computeAdvice } from '../../src/tools/advisor/computeAdvice';
+import { describeExperiment, describeCluster } from '../../src/shared/predict/description';
+import { adviceEnvironmentOf } from '../../src/shared/predict/adviceEnvironment';
 
 const live = (change: Partial<ClusterSettings>): ClusterSettings => ({ ...FIRST_SETTINGS, ...change });
 const REGIONS = parsePlaces('us-east+london+singapore');
@@ -49,7 +51,7 @@ function ownCell(settings: ClusterSettings) {
 }
 
 describe.each(CLUSTERS)('with %s on Live', (_, settings) => {
-  const { environment, current } = clusterQuestion(settings, null);
+  const [environment, current] = [adviceEnvironmentOf(describeCluster(settings)), timeoutsOf(settings)];
 
   it('the Advisor asks Live’s question', () => {
     const request = adviceRequest(settings);
@@ -59,10 +61,10 @@ describe.each(CLUSTERS)('with %s on Live', (_, settings) => {
   });
 
   it('a new sweep has a cell that simulates what Live predicts', () => {
-    const { cluster, environment: simulated } = ownCell(settings);
+    const cluster = describeExperiment(ownCell(settings));
     // A simulation has no leases and a limited load. Neither changes a failover, and the form says so.
     const simulable = { ...environment, leasesOnly: undefined, writesPerSecond: undefined };
-    expect(clusterEnvironment(cluster, { persist: simulated.persist })).toEqual(simulable);
+    expect(adviceEnvironmentOf(cluster)).toEqual(simulable);
     expect(timeoutsOf(cluster)).toEqual(current);
   });
 
@@ -78,13 +80,13 @@ it.each([
   ['a LAN', LAN],
   ['three regions', THREE_REGIONS],
 ])('%s: Live and the Advisor give one range and rate, and a new sweep agrees', (_, settings) => {
-  const { trade, current, recommended } = recommendRange(clusterQuestion(settings, null));
+  const { trade, current, recommended } = recommendRange(clusterQuestion(describeCluster(settings), null));
   expect(computeAdvice(adviceRequest(settings))).toMatchObject({ trade, current, recommended });
 
   const trials = 4000;
   const experiment = { ...ownCell(settings), trials };
   const splits = [...simulateTrials({ experiment })].filter(({ trial }) => trial.splitTerms > 0).length;
-  const rate = shownFigures(timeoutsOf(settings), clusterEnvironment(settings)).splitVotes;
+  const rate = shownFigures(describeCluster(settings)).splitVotes;
   // Three standard deviations of the sweep's sample.
   expect(Math.abs(splits / trials - rate)).toBeLessThan(3 * Math.sqrt((rate * (1 - rate)) / trials));
 });

@@ -18,7 +18,7 @@ import type { CommandOutcome } from '../../src/shared/cluster/clientCommand';
 import type { LogRange } from '../../src/shared/cluster/logView';
 import type { ClusterSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import { ClusterSafety } from '../../src/lab/safety/clusterSafety';
-import type { Prediction, PredictRequest } from '../../src/shared/predict/prediction';
+import type { Prediction, PredictQuestion } from '../../src/shared/predict/prediction';
 import type { RunSummary } from '../../src/shared/results/runStatistics';
 import { summarise } from '../../src/lab/trial/summary';
 import type { ClusterSettings, Retune } from '../../src/shared/cluster/settings';
@@ -227,8 +227,10 @@ export class FakeBackend implements LabBackend<FakeCluster> {
   }
 
   simulatedElections = 0;
-  async predict(request: PredictRequest, measured: unknown): Promise<Prediction> {
-    this.simulatedElections += request.elections;
+  readonly predictedClusters = [];
+  async predict({ cluster, elections }: PredictQuestion, measured: unknown): Promise<Prediction> {
+    this.simulatedElections += elections;
+    this.predictedClusters.push(cluster);
     this.predictedFor.push(measured);
     return Promise.resolve({
       theory: { splitProbability: null, meanDowntimeMs: null, floorMs: null },

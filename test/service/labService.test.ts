@@ -289,9 +289,10 @@ describe('a measurement', () => {
     await lab.predict({ ...request, faults: backend.task!.experiment.conditions });
     await lab.predict(request);
     // A prediction has the faults of its request, whatever happens to the cluster meanwhile.
-    expect(backend.predictedFor.slice(-2)).toMatchObject([
-      { absent: 1, leftOut: ['B→C delay 40 ms'], separatesMachine: true },
-      { absent: 0, leftOut: [] },
+    expect(backend.predictedFor.at(-1)).toMatchObject({ separatesMachine: true });
+    expect(backend.predictedClusters.slice(-2)).toMatchObject([
+      { down: [5], links: [{ from: 2, to: 3, delay }] },
+      { down: [], links: [] },
     ]);
   });
 

@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { computePrediction } from '../../src/lab/predict/computePrediction';
+import { livePredictions } from '../../src/service/cluster/livePredictions';
+import { usualSettings } from '../../src/shared/systems/measured';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
+import { describeCluster } from '../../src/shared/predict/description';
 
-const request = { settings: FIRST_SETTINGS, elections: 300, seed: 1 };
+const request = { cluster: describeCluster(FIRST_SETTINGS), elections: 300, seed: 1 };
 const onDisk = (persistMs) =>
   computePrediction(
     request,
@@ -17,6 +20,30 @@ it('the window predicts the same on every machine, and reports the machine’s d
 });
 
 it('the window predicts with the write time that fast mode charges', () => {
-  const charged = computePrediction({ ...request, persist: { kind: 'fixed', ms: 1 } }, null, Infinity);
+  const cluster = describeCluster({ ...FIRST_SETTINGS, persist: { kind: 'fixed', ms: 1 } });
+  const charged = computePrediction({ ...request, cluster }, null, Infinity);
   expect(onDisk(20).simulated!.summary).toEqual(charged.simulated!.summary);
 });
+
+it.each([undefined, 'etcd'])(
+  'the live cluster’s faults apply only to as many nodes (system: %s)',
+  async (system) => {
+    const settings = { ...(system ? usualSettings(system) : FIRST_SETTINGS), nodes: 5 };
+    const machine = { roundTripMs: 30.4, roundTripP99Ms: 32, persistMs: null };
+    const { predict } = livePredictions(
+      { predict: async (...asked) => computePrediction(...asked) },
+      { cluster: { settings, system, machine } },
+      { isMeasuring: false },
+    );
+    const faults = { links: [], slowDisks: [{ node: 3, delay: { kind: 'fixed', ms: 50 } }], down: [5] };
+    const ask = (nodes, more) =>
+      predict({ settings: { ...settings, nodes }, system, elections: 0, seed: 1, ...more });
+
+    const { spurious, assumptions } = await ask(5, { faults });
+    expect(spurious.rate).toBeNull();
+    expect(assumptions.join().includes('identical servers and links, although')).toBe(system === undefined);
+    const larger = await ask(7, { faults });
+    expect(larger.spurious.rate).not.toBeNull();
+    expect(larger).toEqual(await ask(7));
+  },
+);

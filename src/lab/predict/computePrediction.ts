@@ -1,31 +1,24 @@
-import type {
-  PredictRequest,
-  Prediction,
-  SimulatedCrashes,
-  SimulatedSettings,
-} from '../../shared/predict/prediction';
+import type { Prediction, PredictQuestion, SimulatedCrashes } from '../../shared/predict/prediction';
+import type { ClusterDescription } from '../../shared/predict/description';
 import { medianOf } from '../../shared/delays/delayTail';
-import { IDEAL } from '../../shared/experiment/environment';
+import { isNone } from '../../shared/delays/distribution';
 import { LabError } from '../../shared/basics/errors';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
-import { timeoutsOf } from '../../shared/predict/advice';
-import { clusterEnvironment } from '../../shared/predict/adviceInputs';
+import { unequalParts } from '../../shared/predict/unpredicted';
 import { requireEnoughNodes } from '../trial/requireQuorum';
 import { coreCrashes } from './coreCrashes';
 import { crashExperiment } from './crashExperiment';
 import { expectedSpurious } from './expectedSpurious';
 import {
   addedDelayMs,
-  conditionsIn,
-  downIn,
   machineAssumptions,
   machineModel,
   timedCluster,
   type RunningCluster,
 } from './machineModel';
-import { failoverEnvironment, predictedCrashes, stabilityRulesIn, timingIn } from './predictedCrashes';
+import { predictedCrashes } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
-import { whyTooFew } from './sampleSize';
+import { whyTooFew, type SampleSize } from './sampleSize';
 import { electionModel, floorDowntimeMs, meanDowntimeMs, theoryAssumptions } from '../statistics/theory';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 
@@ -40,53 +33,56 @@ const NO_THEORY: Prediction['theory'] = { splitProbability: null, meanDowntimeMs
  * @param budgetEvents see `SampleSize`
  */
 export function computePrediction(
-  request: PredictRequest & SimulatedSettings,
+  question: PredictQuestion,
   running: RunningCluster | null,
   budgetEvents?: number,
 ): Prediction {
-  const { settings, system, elections, timerNoise, timerQuantumMs, candidateTimeout } = request;
-  if (system !== undefined) return predictSystem(system, request, running, budgetEvents);
-  const machine = machineModel(settings, timedCluster(running));
-  const { conditions, leftOut = [] } = conditionsIn(running, settings.nodes);
-  const down = request.down ?? downIn(running, settings.nodes);
-  const model = electionModel(settings, {
+  const { cluster, elections, seed } = question;
+  const { system, down, timerNoise, timerQuantumMs, candidateTimeout } = cluster;
+  if (system !== undefined) return predictSystem(system, question, running, budgetEvents);
+  const timed = timedCluster(running);
+  const machine = machineModel(cluster, timed);
+  const leftOut = unequalParts(cluster);
+  const model = electionModel(cluster, {
     ownLatencyMs: medianOf(machine.ownLatency),
     reactionMs: medianOf(machine.reaction),
     absent: down.length,
   });
   const assumptions = [
-    ...(down.length === 0 ? [] : [`${Math.max(0, model.alive)} of ${settings.nodes} servers left to vote`]),
+    ...(down.length === 0 ? [] : [`${Math.max(0, model.alive)} of ${cluster.nodes} servers left to vote`]),
     ...(leftOut.length === 0 ? [] : [`identical servers and links, although ${leftOut.join(' and ')}`]),
-    ...(hasNodeTimeouts(settings) ? [ONE_RANGE] : theoryAssumptions(settings)),
-    ...(timerNoise || timerQuantumMs ? ['punctual timers'] : []),
+    ...(hasNodeTimeouts(cluster) ? [ONE_RANGE] : theoryAssumptions(cluster)),
+    ...(!isNone(timerNoise) || timerQuantumMs > 0 ? ['punctual timers'] : []),
     ...(candidateTimeout ? ['the same range for candidates as for followers'] : []),
-    ...machineAssumptions(settings, timedCluster(running)),
+    ...machineAssumptions(cluster, timed),
   ];
-  const theory = hasNodeTimeouts(settings)
+  const theory = hasNodeTimeouts(cluster)
     ? NO_THEORY
     : {
         splitProbability: splitProbability(model),
         meanDowntimeMs: meanDowntimeMs(model),
         floorMs: floorDowntimeMs(model),
       };
-  const rules = stabilityRulesIn(timeoutsOf(settings), clusterEnvironment(settings, request));
   const calculated = {
     theory,
-    spurious: expectedSpurious(settings, running, rules, request),
-    ...(running?.separatesMachine === true && { addedDelayMs: addedDelayMs(settings, running) }),
+    spurious: expectedSpurious(cluster, running),
+    ...(running?.separatesMachine === true && { addedDelayMs: addedDelayMs(cluster, running) }),
   };
   if (elections === 0) return { ...calculated, assumptions, simulated: null };
   const unsimulated = (why: string): Prediction => ({
     ...calculated,
     // The formulas ignore message loss. They help explain a simulation, but would mislead on their own.
-    theory: settings.loss > 0 ? NO_THEORY : theory,
+    theory: cluster.loss > 0 ? NO_THEORY : theory,
     assumptions: [...assumptions, why],
     simulated: null,
   });
   try {
-    if (down.length > 0) requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - down.length);
-    const leader = request.leader ?? conditions?.leader;
-    const simulated = simulate({ ...request, down, leader }, timedCluster(running), budgetEvents);
+    if (down.length > 0) requireEnoughNodes('leader-crash', cluster.nodes, cluster.nodes - down.length);
+    const simulated = simulate({ ...cluster, slowDisks: [], links: [] }, timed, {
+      elections,
+      seed,
+      budgetEvents,
+    });
     const tooFew = whyTooFew(simulated.summary.trials, elections);
     return tooFew === null ? { ...calculated, assumptions, simulated } : unsimulated(tooFew);
   } catch (error) {
@@ -103,21 +99,16 @@ export function computePrediction(
   }
 }
 
-/** @param timed a cluster whose measured delays and environment are included, which only the Raft core simulates */
+/** @param timed a cluster whose measured delays are included, which only the Raft core simulates */
 function simulate(
-  request: PredictRequest & SimulatedSettings,
+  cluster: ClusterDescription,
   timed: RunningCluster | null,
-  budgetEvents: number | undefined,
+  size: SampleSize,
 ): SimulatedCrashes {
-  const { settings, elections, seed } = request;
-  const [timeouts, environment] = [timeoutsOf(settings), clusterEnvironment(settings, request)];
-  const size = { elections, seed, budgetEvents };
-  if (timed === null) return predictedCrashes(timeouts, environment, size);
-  const { lossBursts, extraEntries } = timed.environment ?? IDEAL;
-  const ideal = crashExperiment(timingIn(timeouts, environment), failoverEnvironment(environment), {
-    trials: elections,
-    seed,
-  });
-  const onMachine = { ...ideal.environment, ...machineModel(settings, timed), lossBursts, extraEntries };
-  return coreCrashes({ ...ideal, environment: onMachine }, size);
+  if (timed === null) return predictedCrashes(cluster, size);
+  const ideal = crashExperiment(cluster, { trials: size.elections, seed: size.seed });
+  return coreCrashes(
+    { ...ideal, environment: { ...ideal.environment, ...machineModel(cluster, timed) } },
+    size,
+  );
 }

@@ -5,9 +5,9 @@ import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { linkDelays, slowestLink } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { MAX_LOSS } from '../../shared/predict/advice';
+import { asSimulated, type ClusterDescription } from '../../shared/predict/description';
 import { TOO_COSTLY, type SimulatedCrashes } from '../../shared/predict/prediction';
-import type { ClusterTiming } from '../../shared/systems/elections';
-import type { FailoverEnvironment } from '../simulation/failoverDelays';
+import { hasCoreOnlySetting } from '../../shared/predict/unpredicted';
 import { TrialChains } from '../simulation/simulateTrials';
 import { SummaryBuilder } from '../trial/summary';
 import { throwIfCancelled } from './cancellation';
@@ -21,16 +21,15 @@ const MOST_LOST_COMMANDS = 1.2;
 const MOST_OVERTAKEN_COMMANDS = 15;
 
 /** Whether the failover model departs from the Raft core with these settings, or cannot simulate them. */
-export function needsCore(timing: Omit<ClusterTiming, 'nodes'>, environment: FailoverEnvironment): boolean {
-  const { heartbeatMs } = timing;
-  const { nodes, down = [], loss, clientLoadPerSecond = 0, timerPhase } = environment;
-  if (typeof timerPhase === 'number') return true;
+export function needsCore(cluster: ClusterDescription): boolean {
+  const { nodes, down, loss, heartbeatMs, clientLoadPerSecond, timerPhase } = asSimulated(cluster);
+  if (typeof timerPhase === 'number' || hasCoreOnlySetting(cluster)) return true;
   const canElect = nodes - 1 - down.length >= majorityOf(nodes);
-  if (!canElect || heartbeatMs > shortestRange({ ...timing, nodes }).minMs || loss > MAX_LOSS) return true;
+  if (!canElect || heartbeatMs > shortestRange(cluster).minMs || loss > MAX_LOSS) return true;
   const commandsIn = (ms: number): number => (clientLoadPerSecond * ms) / 1000;
-  const slowest = slowestLink(environment);
+  const slowest = slowestLink(cluster);
   const repairMs = heartbeatMs + medianOf(slowest) + p99Of(slowest);
-  const jitterMs = Math.max(...linkDelays(environment).map((link) => p99Of(link) - medianOf(link)));
+  const jitterMs = Math.max(...linkDelays(cluster).map((link) => p99Of(link) - medianOf(link)));
   return loss * commandsIn(repairMs) > MOST_LOST_COMMANDS || commandsIn(jitterMs) > MOST_OVERTAKEN_COMMANDS;
 }
 

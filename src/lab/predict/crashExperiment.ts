@@ -1,25 +1,29 @@
+import { z } from 'zod';
 import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
-import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
+import { clusterSettingsSchema } from '../../shared/cluster/settings';
+import { conditionsSchema } from '../../shared/experiment/conditions';
+import { environmentSchema } from '../../shared/experiment/environment';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import type { ClusterTiming } from '../../shared/systems/elections';
-import type { FailoverEnvironment } from '../simulation/failoverDelays';
+import { asSimulated, type ClusterDescription } from '../../shared/predict/description';
 import { LONGEST_IN_TIMEOUTS } from './sampleSize';
 
-/** Builds the experiment in which the Raft core simulates leader crashes with this timing and environment. */
+/** Each part of an experiment takes all of its own fields from a description. No experiment has stalls or a write rate. */
+const PARTS = {
+  cluster: z.object(clusterSettingsSchema.shape),
+  environment: z.object(environmentSchema.shape),
+  conditions: z.object(conditionsSchema.shape),
+};
+
+/** Builds the experiment in which the Raft core simulates a cluster's leader crashes. */
 export function crashExperiment(
-  { candidateTimeout, nodeTimeouts, ...timing }: Omit<ClusterTiming, 'nodes'>,
-  environment: FailoverEnvironment,
+  cluster: ClusterDescription,
   run: Pick<Experiment, 'trials' | 'seed'>,
 ): Experiment {
-  const { nodes, latency, places, loss, clientLoadPerSecond = 0 } = environment;
-  const { persist, timerNoise, timerQuantumMs, timerPhase, leader, down } = environment;
-  const timeoutMs = longestTimeoutMs({ ...timing, nodes, nodeTimeouts }, candidateTimeout);
+  const simulated = { ...asSimulated(cluster), nodeTimeouts: cluster.nodeTimeouts ?? [] };
   return experimentSchema.parse({
     engine: 'simulation',
-    cluster: { ...DEFAULT_SETTINGS, ...timing, nodes, latency, places, loss, clientLoadPerSecond },
-    environment: { persist, timerNoise, timerQuantumMs, timerPhase },
-    conditions: { leader, down, candidateTimeout, nodeTimeouts: nodeTimeouts ?? [] },
+    ...Object.fromEntries(Object.entries(PARTS).map(([part, schema]) => [part, schema.parse(simulated)])),
     ...run,
-    trialCapMs: Math.max(1000, LONGEST_IN_TIMEOUTS * timeoutMs),
+    trialCapMs: Math.max(1000, LONGEST_IN_TIMEOUTS * longestTimeoutMs(cluster, cluster.candidateTimeout)),
   });
 }

@@ -3,10 +3,9 @@ import { splitProbability } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
 import { linkDelays, runningNodes } from '../../shared/delays/places';
 import { majorityOf } from '../../shared/basics/ids';
-import { MAX_LOSS, type Timeouts } from '../../shared/predict/advice';
-import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
+import { MAX_LOSS, withTimeouts, type Pace } from '../../shared/predict/advice';
+import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../shared/results/rangeRule';
-import { failoverEnvironment, rulesIn, timingIn } from './predictedCrashes';
 import { RangeSample, STAGES } from './rangeSample';
 
 /** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
@@ -20,19 +19,19 @@ const HALVINGS = 8;
  * Whether a range is narrower than its minimum, or with ranges per node than the lowest minimum, and also splits more
  * than `FRAGILE_SPLITS` of elections on a bad day.
  */
-export function isFragile(timeouts: Timeouts, environment: RangeEnvironment): boolean {
-  const { minMs } = shortestRange(timingIn(timeouts, environment));
-  if (!isNarrow(minMs, timeouts.maxMs - timeouts.minMs)) return false;
-  const canElect = runningNodes(environment, 0).length > majorityOf(environment.nodes);
-  const isModelled = canElect && timeouts.heartbeatMs <= minMs && environment.loss <= MAX_LOSS;
-  return !isModelled || failsOnBadDay(timeouts, environment);
+export function isFragile(cluster: ClusterDescription): boolean {
+  const { minMs } = shortestRange(cluster);
+  if (!isNarrow(minMs, cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs)) return false;
+  const canElect = runningNodes(cluster, 0).length > majorityOf(cluster.nodes);
+  const isModelled = canElect && cluster.heartbeatMs <= minMs && cluster.loss <= MAX_LOSS;
+  return !isModelled || failsOnBadDay(cluster);
 }
 
 /** Returns the width below which ranges with this minimum and heartbeat are fragile, ms. It is at most the minimum. */
-export function fragileWidthMs(pace: Omit<Timeouts, 'maxMs'>, environment: RangeEnvironment): number {
+export function fragileWidthMs(pace: Pace, cluster: ClusterDescription): number {
   const { minMs, heartbeatMs } = pace;
   const fails = (widthMs: number): boolean =>
-    failsOnBadDay({ minMs, maxMs: minMs + widthMs, heartbeatMs }, environment);
+    failsOnBadDay(withTimeouts(cluster, { minMs, maxMs: minMs + widthMs, heartbeatMs }));
   if (heartbeatMs > minMs || fails(minMs)) return minMs;
   let [fragileMs, sturdyMs] = [minMs / 100, minMs];
   for (let step = 0; step < HALVINGS; step++) {
@@ -44,16 +43,16 @@ export function fragileWidthMs(pace: Omit<Timeouts, 'maxMs'>, environment: Range
   return sturdyMs;
 }
 
-function failsOnBadDay(timeouts: Timeouts, usual: RangeEnvironment): boolean {
-  const environment = { ...usual, ...onBadDay(usual), clientLoadPerSecond: 0 };
+function failsOnBadDay(usual: ClusterDescription): boolean {
+  const cluster = withoutLoad(onBadDay(usual));
   const byFormula = splitProbability({
-    servers: environment.nodes,
-    alive: runningNodes(environment, 0).length - 1,
-    latencyMs: medianOf(linkDelays(environment)[0]) + medianOf(environment.persist),
-    widthMs: timeouts.maxMs - timeouts.minMs,
+    servers: cluster.nodes,
+    alive: runningNodes(cluster, 0).length - 1,
+    latencyMs: medianOf(linkDelays(cluster)[0]) + medianOf(cluster.persist),
+    widthMs: cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs,
   });
-  if (!hasNodeTimeouts(environment) && (byFormula ?? 0) > CERTAIN * FRAGILE_SPLITS) return true;
-  const sample = new RangeSample(rulesIn(timeouts, environment), failoverEnvironment(environment));
+  if (!hasNodeTimeouts(cluster) && (byFormula ?? 0) > CERTAIN * FRAGILE_SPLITS) return true;
+  const sample = new RangeSample(cluster);
   const isClear = (size: number): boolean => {
     const { low, high } = sample.estimate(size).splitVotes;
     return low > FRAGILE_SPLITS || high < FRAGILE_SPLITS;

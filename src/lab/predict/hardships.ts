@@ -18,8 +18,6 @@ import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousM
  * combined with each other, but nodes that are already down stay down in all.
  */
 
-export type HardshipEnvironment = SpuriousEnvironment & { readonly persist: Distribution };
-
 /** A node that is left under a hardship. */
 interface Survivor {
   /** The median round trip to its nearest majority. */
@@ -40,7 +38,7 @@ export class Hardships {
   /** The lost sites, the one with the slowest votes first, then the lost nodes, and then the bad day. */
   readonly #cases: readonly Case[];
 
-  constructor(usual: HardshipEnvironment) {
+  constructor(usual: SpuriousEnvironment) {
     const { persist } = usual;
     // A candidate writes its own vote before it asks for others.
     const voteMs = (link: Distribution): number =>
@@ -48,7 +46,7 @@ export class Hardships {
     const jittered = withUsualJitter(usual);
     const silencesOf = sharedSilences(usual.loss);
     const without = (hardship: Hardship, lost: readonly NodeId[]): Case =>
-      caseOf(hardship, { ...jittered, down: [...(usual.down ?? []), ...lost] }, voteMs, silencesOf);
+      caseOf(hardship, { ...jittered, down: [...usual.down, ...lost] }, voteMs, silencesOf);
     const slowestFirst = (a: Case, b: Case): number => nearestMs(b) - nearestMs(a);
     const lostSites = siteLosses(usual)
       .filter(({ spareNodes }) => spareNodes >= 0)
@@ -57,7 +55,7 @@ export class Hardships {
     const lostNodes = nodesToLose(usual)
       .map((node) => without({ kind: 'node-down' }, [node]))
       .sort(slowestFirst);
-    const slow = { ...usual, ...onBadDay(usual) };
+    const slow = onBadDay(usual);
     const badDay = caseOf({ kind: 'bad-day' }, slow, (link) => jitteredReplyMs(link, slow.persist));
     this.#cases = usual.nodes > 1 ? [...lostSites, ...lostNodes, badDay] : [];
   }
@@ -94,7 +92,7 @@ export class Hardships {
  * Returns one node for each different cluster that the loss of a node leaves, if a majority remains. A node that is
  * alone in its site counts as a lost site instead.
  */
-function nodesToLose(environment: HardshipEnvironment): NodeId[] {
+function nodesToLose(environment: SpuriousEnvironment): NodeId[] {
   const running = runningNodes(environment, 0);
   if (running.length <= majorityOf(environment.nodes)) return [];
   const sites = environment.places ? siteLosses(environment).map(({ nodes }) => nodes) : [running];
@@ -142,12 +140,13 @@ function deposedLeaders(
  *
  * @param loss defaults to none, because the model of TCP under loss is an upper estimate that would multiply timeouts
  */
-export function systemHardships(environment: HardshipEnvironment, loss = 0): Hardships {
+export function systemHardships(environment: SpuriousEnvironment, loss = 0): Hardships {
   const { stalls, persist } = environment;
   return new Hardships({
     ...withLinkDelays(environment, atMedian),
     loss,
     stalls: { ...stalls, perDay: 0 },
+    writesPerSecond: 0,
     persist: atMedian(persist),
   });
 }
@@ -157,7 +156,7 @@ const atMedian = (delay: Distribution): Distribution => ({ kind: 'fixed', ms: me
 /** @param replyMsOf takes the link by which a node completes its nearest majority */
 function caseOf(
   hardship: Hardship,
-  environment: HardshipEnvironment,
+  environment: SpuriousEnvironment,
   replyMsOf: (link: Distribution) => number,
   silencesOf = sharedSilences(environment.loss),
 ): Case {

@@ -1,63 +1,19 @@
 import { plural } from '../../shared/basics/format';
-import { serverIds, type NodeId } from '../../shared/basics/ids';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
-import { DEFAULT_CONDITIONS, type Conditions } from '../../shared/experiment/conditions';
 import { delayWithTail, medianOf, p99Of } from '../../shared/delays/delayTail';
-import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { linkDelays, slowestLink } from '../../shared/delays/places';
 import type { Environment } from '../../shared/experiment/environment';
-import type { OwnConditions } from '../../shared/experiment/ownConditions';
 import type { ClusterSettings } from '../../shared/cluster/settings';
-import { nonParticipants } from '../../shared/experiment/participants';
-import { unpredicted } from '../../shared/predict/unpredicted';
+import type { ClusterDescription } from '../../shared/predict/description';
 import { LOOPBACK_ONE_WAY_MS } from '../../shared/cluster/remarks';
-import { assumedWrite } from '../../shared/experiment/chargedWrites';
 
 export interface RunningCluster {
   readonly settings: ClusterSettings;
   /** Delays measured with these settings. */
   readonly measured: MachineDelays;
-  /** The parts of the cluster's environment that also apply to real nodes. */
-  readonly environment?: Pick<Environment, 'persist' | 'lossBursts' | 'extraEntries'>;
-  /** Number of servers that take no part in elections, excluding the crashed leader. Defaults to 0. */
-  readonly absent?: number;
-  /** The nodes that are down and the leader, which matter if links differ. If undefined, any nodes may be chosen. */
-  readonly conditions?: Pick<Conditions, 'down' | 'leader'>;
-  /** Short descriptions of the cluster's conditions that the prediction ignores. */
-  readonly leftOut?: readonly string[];
   /** If true, leader crashes are predicted without `measured`, and the machine's delay is reported separately. */
   readonly separatesMachine?: boolean;
-}
-
-/** Describes the live cluster for a prediction. @param own per-node and per-link conditions */
-export function runningCluster(
-  settings: ClusterSettings,
-  measured: MachineDelays,
-  own: OwnConditions,
-): RunningCluster {
-  const { nodes } = settings;
-  const down = [...nonParticipants(nodes, own)];
-  return {
-    settings,
-    measured,
-    absent: down.length,
-    conditions: { down },
-    leftOut: unpredicted({ ...DEFAULT_CONDITIONS, ...own }, nodes),
-  };
-}
-
-/** Returns the running cluster's per-node and per-link state, which does not apply to a cluster of another size. */
-export function conditionsIn(
-  running: RunningCluster | null,
-  nodes: number,
-): Pick<RunningCluster, 'absent' | 'conditions' | 'leftOut'> {
-  return running?.settings.nodes === nodes ? running : {};
-}
-
-/** Returns the nodes that take no part in a cluster of this size. */
-export function downIn(running: RunningCluster | null, nodes: number): readonly NodeId[] {
-  const { conditions, absent = 0 } = conditionsIn(running, nodes);
-  return conditions?.down ?? serverIds(nodes).slice(nodes - absent);
 }
 
 /** Returns the cluster whose measured delays a simulated leader crash includes, or null for an ideal machine. */
@@ -65,11 +21,10 @@ export function timedCluster(running: RunningCluster | null): RunningCluster | n
   return running?.separatesMachine === true ? null : running;
 }
 
-/** The median delay between a timeout and its vote request on this machine, beyond `assumedWrite`, ms. */
-export function addedDelayMs(settings: ClusterSettings, running: RunningCluster): number {
-  const { ownLatency, persist } = machineModel(settings, running);
-  const assumedMs = medianOf(assumedWrite(settings) ?? NO_DELAY);
-  return medianOf(ownLatency) + Math.max(0, medianOf(persist) - assumedMs);
+/** The median delay between a timeout and its vote request on this machine, beyond the predicted write, ms. */
+export function addedDelayMs(cluster: ClusterDescription, running: RunningCluster): number {
+  const { ownLatency, persist } = machineModel(cluster, running);
+  return medianOf(ownLatency) + Math.max(0, medianOf(persist) - medianOf(cluster.persist));
 }
 
 /** The delays that make a simulated cluster as slow as a real one. */
@@ -83,11 +38,11 @@ export type MachineModel = Pick<Environment, 'ownLatency' | 'reaction' | 'persis
  * round trip minus the configured latency is used instead. Like a request's delay, it adds latency only beyond the
  * link's delay.
  *
- * @param settings the settings to predict
+ * @param cluster the cluster to predict
  * @param running the measured cluster, or null for an ideal machine
  */
-export function machineModel(settings: ClusterSettings, running: RunningCluster | null): MachineModel {
-  return { ...messagesOf(settings, running), persist: persistOf(settings, running) };
+export function machineModel(cluster: ClusterDescription, running: RunningCluster | null): MachineModel {
+  return { ...messagesOf(cluster, running), persist: persistOf(cluster, running) };
 }
 
 /** Describes the measurements behind `machineModel`, as phrases that follow the word "Assumes". */
@@ -187,13 +142,14 @@ function beyond(ms: number, spreadMs: readonly number[]): Distribution {
 }
 
 /**
- * Returns the duration of a durable write: the environment's if set, otherwise as measured. The whole distribution is
+ * Returns the duration of a durable write: as stated, otherwise as measured. The whole distribution is
  * used, because the slowest writes dominate when the timeout range is narrow. Older runs record only a median.
  */
-function persistOf({ durability }: ClusterSettings, running: RunningCluster | null): Distribution {
-  const added = running?.environment?.persist ?? NO_DELAY;
-  if (!isNone(added)) return added;
-  if (running === null || durability === 'memory') return NO_DELAY;
+function persistOf(
+  { durability, persist, assumed }: ClusterDescription,
+  running: RunningCluster | null,
+): Distribution {
+  if (running === null || durability === 'memory' || !assumed.persist) return persist;
   const { persistMs, persistSpreadMs = [] } = running.measured;
   if (persistSpreadMs.length > 0) return { kind: 'empirical', samplesMs: [...persistSpreadMs] };
   return { kind: 'fixed', ms: persistMs ?? 0 };

@@ -1,11 +1,6 @@
 import type { Recommendation } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
-import type {
-  PredictRequest,
-  Prediction,
-  PreferRequest,
-  SimulatedSettings,
-} from '../../shared/predict/prediction';
+import type { Prediction, PredictQuestion, PreferRequest } from '../../shared/predict/prediction';
 import type { CurveLine, CurveRequest } from '../../shared/predict/curve';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -17,19 +12,19 @@ import { forecastOf, rateCaveatsIn, risksIn } from './forecast';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
-import { preferLeaders } from './preferLeaders';
+import { settingsPreferring } from './preferLeaders';
 import { recommendRange } from './recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
 export interface PredictCalls {
   predict(
-    request: PredictRequest & SimulatedSettings,
+    question: PredictQuestion,
     running: RunningCluster | null,
     budgetEvents?: number,
     flag?: CancelFlag,
   ): Prediction;
   recommend(question: RangeQuestion, flag?: CancelFlag): Recommendation;
-  prefer: typeof preferLeaders;
+  prefer: typeof settingsPreferring;
   forecast(experiment: Experiment, flag?: CancelFlag): Forecast;
   risks(experiment: Experiment): Risks;
   caveats(experiment: Experiment, flag?: CancelFlag): RateCaveats;
@@ -47,14 +42,14 @@ const thread = entry === null ? null : new WorkerThread<PredictCalls>(entry);
  * @param budgetEvents limit on the work of the simulation; see `computePrediction`
  */
 export async function predict(
-  request: PredictRequest & SimulatedSettings,
+  question: PredictQuestion,
   running: RunningCluster | null,
   budgetEvents?: number,
   flag?: CancelFlag,
 ): Promise<Prediction> {
   return thread === null
-    ? computePrediction(request, running, budgetEvents)
-    : thread.ask((calls) => calls.predict(request, running, budgetEvents, flag));
+    ? computePrediction(question, running, budgetEvents)
+    : thread.ask((calls) => calls.predict(question, running, budgetEvents, flag));
 }
 
 /** Runs `recommendRange` in the same thread as `predict`, so that together they use at most one processor. */
@@ -62,10 +57,10 @@ export async function recommend(question: RangeQuestion, flag?: CancelFlag): Pro
   return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question, flag));
 }
 
-/** Runs `preferLeaders` in the same thread as `predict`. */
+/** Runs `settingsPreferring` in the same thread as `predict`. */
 export async function prefer({ settings, nodes }: PreferRequest): Promise<ClusterSettings> {
   return thread === null
-    ? preferLeaders(settings, nodes)
+    ? settingsPreferring(settings, nodes)
     : thread.ask((calls) => calls.prefer(settings, nodes));
 }
 

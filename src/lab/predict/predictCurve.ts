@@ -4,14 +4,16 @@ import { roundBetween } from '../../shared/basics/roundNumbers';
 import { hasNodeTimeouts, shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
-import { MAX_LOSS, timeoutsOf, type Timeouts } from '../../shared/predict/advice';
+import { MAX_LOSS, timeoutsOf, withTimeouts, type Timeouts } from '../../shared/predict/advice';
 import { clusterQuestion } from '../../shared/predict/adviceInputs';
 import type { CurveLine, CurveRequest, CurveSample } from '../../shared/predict/curve';
+import { describeCluster } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import { isSamePace } from '../../shared/predict/sameSetting';
 import { asSystemHasThem } from '../../shared/systems/measured';
-import { crashesIfAny, failoverEnvironment, rulesIn, USUAL_SAMPLE } from './predictedCrashes';
+import { electionRules } from './electionRules';
+import { crashesIfAny, failoverEnvironment, USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
 import { withWidth } from './rangeModel';
 import { chooseRange, rangeModel } from './recommendRange';
@@ -59,30 +61,28 @@ function sampleBetween(nodes: number, isSketch = false): SampleSize {
 }
 
 async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveRequest): Promise<CurveLine> {
-  const question = clusterQuestion(settings, target);
+  const cluster = describeCluster(settings);
   const current = timeoutsOf(settings);
   const isPerNode = hasNodeTimeouts(settings);
   const recommended: Timeouts =
-    isPerNode || settings.loss > MAX_LOSS ? current : chooseRange(question).recommended;
-  const { environment } = question;
-  const model = rangeModel(environment);
+    isPerNode || settings.loss > MAX_LOSS
+      ? current
+      : chooseRange(clusterQuestion(cluster, target)).recommended;
+  const model = rangeModel(cluster);
   const shownSample = ({ minMs, maxMs, heartbeatMs }: Timeouts): CurveSample[] => {
     const timeouts = { minMs, maxMs, heartbeatMs };
-    return sampleOf(
-      timeouts,
-      crashesIfAny(timeouts, environment),
-      shownFigures(timeouts, environment).splitVotes,
-    );
+    const varied = withTimeouts(cluster, timeouts);
+    return sampleOf(timeouts, crashesIfAny(varied), shownFigures(varied).splitVotes);
   };
   const pace = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
-  const key = JSON.stringify([environment, pace]);
+  const key = JSON.stringify(withTimeouts(cluster, withWidth(pace, 0)));
   const { full, sketched } = cached(curves, key, () => ({ full: new Map(), sketched: new Map() }));
   const samples = isSketch ? sketched : full;
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
     const simulate = (): SimulatedCrashes =>
       modelledCrashes(
-        rulesIn(timeouts, environment),
-        failoverEnvironment(environment),
+        electionRules(withTimeouts(cluster, timeouts)),
+        failoverEnvironment(cluster),
         sampleBetween(settings.nodes, isSketch),
       );
     return (
@@ -134,7 +134,11 @@ async function systemLine(
     const varied = asSystemHasThem(system, { ...settings, electionTimeoutMinMs });
     if (varied.electionTimeoutMaxMs > MAX_TIMEOUT_MS) continue;
     const size = electionTimeoutMinMs === timeoutMs ? USUAL_SAMPLE : sampleBetween(settings.nodes, isSketch);
-    const { simulated } = predictSystem(system, { settings: varied, ...size }, null);
+    const { simulated } = predictSystem(
+      system,
+      { cluster: describeCluster({ ...varied, system }), ...size },
+      null,
+    );
     line.push(...sampleOf(timeoutsOf(varied), simulated, 0));
   }
   return line;

@@ -2,12 +2,14 @@ import { majorityOf } from '../../shared/basics/ids';
 import { plainLoad } from '../../shared/cluster/load';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
-import type { Prediction, PredictRequest, SimulatedSettings } from '../../shared/predict/prediction';
+import type { Prediction, PredictQuestion } from '../../shared/predict/prediction';
 import { SYSTEMS, type SystemId } from '../../shared/systems';
+import { leastStable } from '../../shared/systems/elections';
 import { crashCaveat, type SystemSetting } from '../../shared/systems/system';
 import { systemSetting } from '../../shared/systems/measured';
-import { expectedSpuriousOf } from './expectedSpurious';
-import { conditionsIn, downIn, systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
+import { expectedSpurious } from './expectedSpurious';
+import { systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
+import { failoverEnvironment } from './predictedCrashes';
 import { whyTooFew } from './sampleSize';
 import { modelledCrashes } from './simulateFailovers';
 
@@ -23,47 +25,37 @@ const theory = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
  */
 export function predictSystem(
   system: MeasuredSystem,
-  request: PredictRequest & SimulatedSettings,
+  question: PredictQuestion,
   running: RunningCluster | null,
   budgetEvents?: number,
 ): Prediction {
-  const setting = systemSetting(system, request.settings);
-  const { leftOut } = conditionsIn(running, request.settings.nodes);
-  const spurious = expectedSpuriousOf(system, request.settings, leftOut, request);
-  return 'problem' in setting
-    ? { theory, assumptions: [setting.problem], spurious, simulated: null }
-    : predictSetting({ system, setting, spurious }, request, running, budgetEvents);
+  const setting = systemSetting(system, question.cluster);
+  if (!('problem' in setting)) return predictSetting({ system, setting }, question, running, budgetEvents);
+  const assumptions = [setting.problem];
+  return { theory, assumptions, spurious: { rate: null, basis: assumptions }, simulated: null };
 }
 
 interface Modelled {
   readonly system: SystemId;
   readonly setting: SystemSetting;
-  readonly spurious: Prediction['spurious'];
 }
 
-/** Like `predictSystem`, for a given setting of any modelled system. Ignores the request's own timeouts. */
+/** Like `predictSystem`, for a given setting of any modelled system. Ignores the cluster's own timeouts. */
 export function predictSetting(
-  { system, setting, spurious }: Modelled,
-  { settings, elections, seed, down: given, leader }: PredictRequest & SimulatedSettings,
+  { system, setting }: Modelled,
+  { cluster, elections, seed }: PredictQuestion,
   running: RunningCluster | null,
   budgetEvents?: number,
 ): Prediction {
-  const { nodes, latency, places, loss } = settings;
-  const { clientLoadPerSecond } = plainLoad(settings);
-  const down = given ?? downIn(running, nodes);
+  const { nodes, down } = cluster;
   if (nodes - 1 - down.length < majorityOf(nodes)) {
     const assumptions = ['no simulation: after a crash too few servers are left to elect a leader'];
     return { theory, assumptions, spurious: { rate: null, basis: assumptions }, simulated: null };
   }
   const votesMs = timedCluster(running)?.measured.voteDelaySpreadMs?.map((ms) => Math.max(0, ms)) ?? [];
   const environment = {
-    nodes,
-    down,
-    leader,
-    latency,
-    places,
-    loss,
-    clientLoadPerSecond,
+    ...failoverEnvironment({ ...cluster, synchronisedHeartbeat: false }),
+    clientLoadPerSecond: plainLoad(cluster).clientLoadPerSecond,
     // Measured time from one member's decision until another handles its message, excluding the link's delay.
     persist: delayOf(votesMs),
     handling: delayOf(votesMs),
@@ -75,6 +67,8 @@ export function predictSetting(
     ...systemAssumptions(timedCluster(running)),
     ...crashCaveat(SYSTEMS[system]),
   ];
+  // The members report no heartbeat delays, so an ideal machine is assumed.
+  const spurious = expectedSpurious(cluster, null, leastStable(setting.elections));
   if (elections === 0) return { theory, assumptions, spurious, simulated: null };
   const simulated = modelledCrashes(setting.elections, environment, { elections, seed, budgetEvents });
   const tooFew = whyTooFew(simulated.summary.trials, elections);

@@ -1,13 +1,13 @@
 import { cached, LruCache } from '../../shared/basics/cache';
 import { LabError } from '../../shared/basics/errors';
-import { atShortestRange } from '../../shared/cluster/nodeTimeouts';
-import { timingAt, type Timeouts } from '../../shared/predict/advice';
-import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
+import { isNone } from '../../shared/delays/distribution';
+import { asSimulated, type ClusterDescription, type EveryField } from '../../shared/predict/description';
 import { PREDICTED_ELECTIONS, type SimulatedCrashes } from '../../shared/predict/prediction';
-import { clusterElections, type ClusterTiming, type ElectionRules } from '../../shared/systems/elections';
+import { CORE_ONLY, type CoreOnly } from '../../shared/predict/unpredicted';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { coreCrashes, needsCore } from './coreCrashes';
 import { crashExperiment } from './crashExperiment';
+import { electionRules } from './electionRules';
 import type { SampleSize } from './sampleSize';
 import { modelledCrashes } from './simulateFailovers';
 
@@ -18,30 +18,17 @@ export const USUAL_SAMPLE: SampleSize = { elections: PREDICTED_ELECTIONS, seed: 
 /** A screen asks for the same few settings from several places. */
 const kept = new LruCache<SimulatedCrashes | LabError>(8);
 
-export function timingIn(timeouts: Timeouts, environment: RangeEnvironment): ClusterTiming {
-  const { nodes, candidateTimeout, nodeTimeouts } = environment;
-  return {
-    nodes,
-    ...timingAt(timeouts, environment),
-    ...(candidateTimeout && { candidateTimeout }),
-    ...(nodeTimeouts && { nodeTimeouts }),
-  };
-}
+type LeftOut =
+  // The election rules have these.
+  | ('electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'heartbeatMs' | 'nodeTimeouts' | 'candidateTimeout')
+  | ('system' | 'preVote' | 'checkQuorum' | 'leaseReads')
+  // These depose leaders, but change no failover.
+  | ('stalls' | 'writesPerSecond')
+  | CoreOnly;
 
-export function rulesIn(timeouts: Timeouts, environment: RangeEnvironment): ElectionRules {
-  return clusterElections(timingIn(timeouts, environment));
-}
-
-/** Returns the rules by which to judge whether leaders last: with ranges per node, those of the shortest range. */
-export function stabilityRulesIn(timeouts: Timeouts, environment: RangeEnvironment): ElectionRules {
-  const rules = clusterElections(atShortestRange(timingIn(timeouts, environment)));
-  return environment.leasesOnly ? { ...rules, stepsDown: null } : rules;
-}
-
-/** Returns the parts of an environment that affect a failover, with the crash timed as in a measurement. */
-export function failoverEnvironment(environment: RangeEnvironment): FailoverEnvironment {
-  const { nodes, latency, places = null, persist, loss, clientLoadPerSecond = 0 } = environment;
-  const { timerNoise, timerQuantumMs = 0, timerPhase = 'shared', leader, down = [] } = environment;
+export function failoverEnvironment(cluster: ClusterDescription): FailoverEnvironment {
+  const { nodes, latency, places = null, persist, loss, clientLoadPerSecond } = asSimulated(cluster);
+  const { timerNoise, timerQuantumMs, timerPhase, leader, down, synchronisedHeartbeat } = cluster;
   // Without a spread, every environment has one shape, which makes the simulation about a fifth faster.
   return {
     nodes,
@@ -50,13 +37,13 @@ export function failoverEnvironment(environment: RangeEnvironment): FailoverEnvi
     loss,
     clientLoadPerSecond,
     persist,
-    timerNoise,
+    timerNoise: isNone(timerNoise) ? undefined : timerNoise,
     timerQuantumMs,
     timerPhase,
     leader,
     down,
-    synchronisedHeartbeat: true,
-  };
+    synchronisedHeartbeat,
+  } satisfies EveryField<LeftOut>;
 }
 
 /**
@@ -64,27 +51,21 @@ export function failoverEnvironment(environment: RangeEnvironment): FailoverEnvi
  *
  * @throws LabError `bad-argument` if no leader lasts until its crash
  */
-export function predictedCrashes(
-  timeouts: Timeouts,
-  given: RangeEnvironment,
-  size = USUAL_SAMPLE,
-): SimulatedCrashes {
-  const [timing, environment] = [timingIn(timeouts, given), failoverEnvironment(given)];
+export function predictedCrashes(cluster: ClusterDescription, size = USUAL_SAMPLE): SimulatedCrashes {
+  const [rules, environment] = [electionRules(cluster), failoverEnvironment(cluster)];
   const { elections, seed, budgetEvents = 'work' } = size;
-  const key = JSON.stringify([timing, environment, elections, seed, String(budgetEvents)]);
-  const crashes = cached(kept, key, () => simulate(timing, environment, size));
+  const others = CORE_ONLY.map((field) => cluster[field]);
+  const key = JSON.stringify([rules, environment, others, elections, seed, String(budgetEvents)]);
+  const crashes = cached(kept, key, () =>
+    needsCore(cluster) ? onCore(cluster, size) : modelledCrashes(rules, environment, size),
+  );
   if (crashes instanceof LabError) throw crashes;
   return crashes;
 }
 
 /** Returns a failure instead of throwing it, because it costs as much as a result and is cached like one. */
-function simulate(
-  timing: ClusterTiming,
-  environment: FailoverEnvironment,
-  size: SampleSize,
-): SimulatedCrashes | LabError {
-  if (!needsCore(timing, environment)) return modelledCrashes(clusterElections(timing), environment, size);
-  const experiment = crashExperiment(timing, environment, { trials: size.elections, seed: size.seed });
+function onCore(cluster: ClusterDescription, size: SampleSize): SimulatedCrashes | LabError {
+  const experiment = crashExperiment(cluster, { trials: size.elections, seed: size.seed });
   try {
     return coreCrashes(experiment, size, size.budgetEvents !== Infinity);
   } catch (error) {

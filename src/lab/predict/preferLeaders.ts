@@ -8,16 +8,16 @@ import {
 } from '../../shared/cluster/settings';
 import { withheldVotes } from '../../shared/cluster/withheldVotes';
 import { medianOf, p99Of } from '../../shared/delays/delayTail';
+import { isNone } from '../../shared/delays/distribution';
 import { withUsualJitter } from '../../shared/delays/jitter';
 import { runningNodes, slowestLink } from '../../shared/delays/places';
-import { ASSUMED_WRITE } from '../../shared/experiment/chargedWrites';
-import { MAX_LOSS, timeoutsOf } from '../../shared/predict/advice';
-import { clusterEnvironment } from '../../shared/predict/adviceInputs';
-import type { SimulatedSettings } from '../../shared/predict/prediction';
+import { MAX_LOSS, timeoutsOf, withTimeouts } from '../../shared/predict/advice';
+import { asSimulated, describeCluster, type ClusterDescription } from '../../shared/predict/description';
 import { TAIL_SHARE, voteRoundTripMs } from '../../shared/results/rangeRule';
+import { electionRules } from './electionRules';
 import { Hardships } from './hardships';
 import { minimumsFrom } from './paces';
-import { failoverEnvironment, rulesIn } from './predictedCrashes';
+import { failoverEnvironment } from './predictedCrashes';
 import { simulateFailovers } from './simulateFailovers';
 
 /** This file chooses ranges per node with which a cluster prefers some of its nodes as leader. */
@@ -45,6 +45,12 @@ function roundedUp(ms: number): number {
   return Math.min(MAX_TIMEOUT_MS, stepMs * Math.ceil(ms / stepMs));
 }
 
+/** `preferLeaders` for the settings of a running cluster. */
+export function settingsPreferring(settings: ClusterSettings, preferred: readonly NodeId[]): ClusterSettings {
+  const chosen = preferLeaders(describeCluster(settings), preferred);
+  return withNodeTimeouts(withTimeouts(settings, timeoutsOf(chosen)), chosen.nodeTimeouts ?? []);
+}
+
 /**
  * Returns settings in which the preferred nodes win nearly every election in which one can stand, with the shortest
  * downtime that this allows. Without preferred nodes, all nodes share one range again.
@@ -52,14 +58,10 @@ function roundedUp(ms: number): number {
  * @param usual the settings that suit the cluster without a preference. Their lowest minimum is not undercut, and nor
  * is their width, unless an earlier preference set it.
  */
-export function preferLeaders(
-  usual: ClusterSettings,
-  preferred: readonly NodeId[],
-  given: SimulatedSettings = {},
-): ClusterSettings {
+export function preferLeaders(usual: ClusterDescription, preferred: readonly NodeId[]): ClusterDescription {
   const usualMinMs = shortestRange(usual).minMs;
   const usualWidthMs = usual.electionTimeoutMaxMs - usual.electionTimeoutMinMs;
-  const withOthers = (minMs: number, widthMs: number): ClusterSettings => ({
+  const withOthers = (minMs: number, widthMs: number): ClusterDescription => ({
     ...usual,
     electionTimeoutMinMs: minMs,
     electionTimeoutMaxMs: Math.min(MAX_TIMEOUT_MS, minMs + widthMs),
@@ -67,17 +69,17 @@ export function preferLeaders(
   if (preferred.length === 0) return withNodeTimeouts(withOthers(usualMinMs, usualWidthMs), []);
 
   const farthest = slowestLink(usual);
-  const voteMs = voteRoundTripMs(farthest, given.persist ?? ASSUMED_WRITE);
-  const minMs = withMargins(Math.max(usualMinMs, roundedUp(voteMs)), usual, preferred, given);
+  const voteMs = voteRoundTripMs(farthest, usual.persist);
+  const minMs = withMargins(Math.max(usualMinMs, roundedUp(voteMs)), usual, preferred);
   const heartbeatMs = Math.min(usual.heartbeatMs, usualHeartbeatMs(minMs));
-  const candidate = (range: TimeoutRange, othersMinMs: number, othersWidthMs: number): ClusterSettings =>
+  const candidate = (range: TimeoutRange, othersMinMs: number, othersWidthMs: number): ClusterDescription =>
     withNodeTimeouts(
       { ...withOthers(othersMinMs, othersWidthMs), heartbeatMs },
       preferred.map((node) => ({ node, range })),
     );
-  const tried = (settings: ClusterSettings): Trial => trialOf(settings, preferred, given);
+  const tried = (settings: ClusterDescription): Trial => trialOf(settings, preferred);
 
-  if (!clusterEnvironment(usual).checkQuorum) {
+  if (!asSimulated(usual).checkQuorum) {
     const range = { minMs, maxMs: roundedUp(PREFERRED_REACH * minMs) };
     const starts = GAPS.map((gap) => roundedUp(range.maxMs + gap * voteMs));
     return bestOf(
@@ -105,7 +107,7 @@ export function preferLeaders(
   const widthsMs = [...new Set(WIDTHS.others.map((width) => Math.max(leastMs, width * minMs)))];
   const shares = shapes.map((shape) => {
     const settings = shape(widthsMs[widthsMs.length >> 1] ?? minMs);
-    return withheldVotes(settings, given.down) === null ? tried(settings).share : -1;
+    return withheldVotes(settings, usual.down) === null ? tried(settings).share : -1;
   });
   const shape = shapes[shares.indexOf(Math.max(...shares))];
   return shape === undefined ? usual : bestOf(widthsMs.map(shape), tried);
@@ -115,24 +117,21 @@ export function preferLeaders(
  * Raises a minimum timeout until the links allow a preferred leader to last after the loss of a site and on a bad day.
  * Stalls and lost messages are left to the user's own minimum and heartbeat.
  */
-function withMargins(
-  fromMs: number,
-  usual: ClusterSettings,
-  preferred: readonly NodeId[],
-  given: SimulatedSettings,
-): number {
-  const environment = clusterEnvironment(withNodeTimeouts(usual, []), given);
+function withMargins(fromMs: number, usual: ClusterDescription, preferred: readonly NodeId[]): number {
+  const environment = withNodeTimeouts(usual, []);
   const stalls = { ...environment.stalls, perDay: 0 };
   const hardships = new Hardships({ ...environment, preferred, stalls, loss: 0 });
   const holds = (minMs: number): boolean => {
     const heartbeatMs = Math.min(usual.heartbeatMs, usualHeartbeatMs(minMs));
-    return hardships.areSurvived(rulesIn({ minMs, maxMs: minMs, heartbeatMs }, environment));
+    return hardships.areSurvived(
+      electionRules(withTimeouts(environment, { minMs, maxMs: minMs, heartbeatMs })),
+    );
   };
   return minimumsFrom(fromMs).find(holds) ?? fromMs;
 }
 
 interface Trial {
-  readonly settings: ClusterSettings;
+  readonly settings: ClusterDescription;
   /** The share of elections that a preferred node wins, of those in which one can stand. */
   readonly share: number;
   /** The mean of the slowest `TAIL_SHARE` of the downtimes. */
@@ -145,9 +144,9 @@ interface Trial {
  * @param candidates at least one, by ascending timeouts of the other nodes
  */
 function bestOf(
-  candidates: readonly ClusterSettings[],
-  tried: (settings: ClusterSettings) => Trial,
-): ClusterSettings {
+  candidates: readonly ClusterDescription[],
+  tried: (settings: ClusterDescription) => Trial,
+): ClusterDescription {
   const trials: Trial[] = [];
   for (const settings of candidates) {
     const [before, trial] = [trials.at(-1), tried(settings)];
@@ -160,15 +159,15 @@ function bestOf(
   return good.reduce((a, b) => (b.tailMs < a.tailMs ? b : a)).settings;
 }
 
-function trialOf(settings: ClusterSettings, preferred: readonly NodeId[], given: SimulatedSettings): Trial {
-  const environment = withUsualJitter(clusterEnvironment(settings, { timerNoise: TIMER_NOISE, ...given }));
+function trialOf(settings: ClusterDescription, preferred: readonly NodeId[]): Trial {
+  const timerNoise = isNone(settings.timerNoise) ? TIMER_NOISE : settings.timerNoise;
+  const environment = withUsualJitter({ ...settings, timerNoise });
   const canElect = runningNodes(environment, 0).length > majorityOf(environment.nodes);
   if (!canElect || environment.loss > MAX_LOSS) return { settings, share: 0, tailMs: Infinity };
   let [won, chances] = [0, 0];
   const downtimesMs: number[] = [];
-  const rules = rulesIn(timeoutsOf(settings), environment);
   simulateFailovers(
-    rules,
+    electionRules(environment),
     failoverEnvironment(environment),
     1,
     ({ events }, { oldLeader, newLeader, downtimeMs }) => {

@@ -7,12 +7,13 @@ import { decidingLink, typicalLink } from '../../shared/delays/places';
 import { scaledDelay } from '../../shared/delays/scaledDelay';
 import {
   HEADROOM,
+  withTimeouts,
   type Outlook,
   type Pace,
   type SpuriousRate,
   type Timeouts,
 } from '../../shared/predict/advice';
-import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
+import type { ClusterDescription } from '../../shared/predict/description';
 import type { Concession, Weakness } from '../../shared/predict/hardship';
 import {
   FLAT_FROM_SPLITS,
@@ -22,10 +23,10 @@ import {
   WORSE_P99,
   type RangeResult,
 } from '../../shared/results/rangeRule';
-import { onTicks, type ElectionRules } from '../../shared/systems/elections';
+import type { ElectionRules } from '../../shared/systems/elections';
+import { stabilityRules } from './electionRules';
 import { fragileWidthMs } from './fragility';
 import { Hardships } from './hardships';
-import { failoverEnvironment, rulesIn, stabilityRulesIn } from './predictedCrashes';
 import { RangeSample, ROUGH, STAGES, type RangeEstimate } from './rangeSample';
 import { SpuriousModel } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
@@ -47,16 +48,16 @@ export function withWidth({ minMs, heartbeatMs }: Pace, widthMs: number): Timeou
 }
 
 /** Returns the shortest minimum timeout within which votes return after any one crash on a usual day. */
-export function usualVoteMs(environment: RangeEnvironment): number {
-  return Math.max(1, voteRoundTripMs(decidingLink(environment), environment.persist));
+export function usualVoteMs(cluster: ClusterDescription): number {
+  return Math.max(1, voteRoundTripMs(decidingLink(cluster), cluster.persist));
 }
 
 /**
- * Compares timeouts for plain Raft in one environment, and caches its simulations. Its figures choose a range; those
+ * Compares timeouts for plain Raft in one cluster, whatever its own are, and caches its simulations. Its figures choose a range; those
  * that are shown for a setting come from `shownFigures`.
  */
 export class RangeModel {
-  readonly environment: RangeEnvironment;
+  readonly cluster: ClusterDescription;
   readonly shortestMinMs: number;
   /** Typical window within which two candidates compete for the same votes: one link delay plus one write. */
   readonly #contentionMs: number;
@@ -67,15 +68,15 @@ export class RangeModel {
   readonly #samples = new Map<string, RangeSample>();
   readonly #fragileWidthsMs = new Map<string, number>();
 
-  constructor(environment: RangeEnvironment) {
-    this.environment = environment;
-    this.shortestMinMs = usualVoteMs(environment);
-    this.#contentionMs = medianOf(typicalLink(environment)) + medianOf(environment.persist);
-    const { stalls } = environment;
+  constructor(cluster: ClusterDescription) {
+    this.cluster = cluster;
+    this.shortestMinMs = usualVoteMs(cluster);
+    this.#contentionMs = medianOf(typicalLink(cluster)) + medianOf(cluster.persist);
+    const { stalls } = cluster;
     const longer = { ...stalls, duration: scaledDelay(stalls.duration, HEADROOM) };
-    this.#spurious = new SpuriousModel(environment);
-    this.#withHeadroom = new SpuriousModel({ ...environment, stalls: longer });
-    this.#hardships = new Hardships(environment);
+    this.#spurious = new SpuriousModel(cluster);
+    this.#withHeadroom = new SpuriousModel({ ...cluster, stalls: longer });
+    this.#hardships = new Hardships(cluster);
   }
 
   get samples(): number {
@@ -135,7 +136,7 @@ export class RangeModel {
 
   fragileWidthMs(pace: Pace): number {
     const key = [pace.minMs, pace.heartbeatMs].join();
-    return cached(this.#fragileWidthsMs, key, () => fragileWidthMs(pace, this.environment));
+    return cached(this.#fragileWidthsMs, key, () => fragileWidthMs(pace, this.cluster));
   }
 
   #notRuledOut(pace: Pace, widths: readonly number[], size: number): readonly number[] {
@@ -153,7 +154,7 @@ export class RangeModel {
 
   /** Returns a lower bound on p99 downtime without simulating: no failover ends before the first follower times out. */
   leastP99Ms({ minMs, heartbeatMs }: Pace, widthMs: number): number {
-    return minMs - heartbeatMs + (1 - 0.01 ** (1 / (this.environment.nodes - 1))) * widthMs;
+    return minMs - heartbeatMs + (1 - 0.01 ** (1 / (this.cluster.nodes - 1))) * widthMs;
   }
 
   p99Ms(timeouts: Timeouts, size: number): number {
@@ -206,7 +207,7 @@ export class RangeModel {
       splitVotes: estimate === null ? this.splitFormula(timeouts) : this.splitShare(timeouts, size),
       spurious: this.spurious(timeouts),
       survivesPauseMs: this.survivesPauseMs(timeouts),
-      heartbeatsPerSecond: ((this.environment.nodes - 1) * 1000) / timeouts.heartbeatMs,
+      heartbeatsPerSecond: ((this.cluster.nodes - 1) * 1000) / timeouts.heartbeatMs,
     };
   }
 
@@ -220,7 +221,7 @@ export class RangeModel {
 
   /** Returns the split-vote rate that theory gives, for rates too low to simulate. */
   splitFormula({ minMs, maxMs }: Timeouts): number {
-    const { nodes, down = [] } = this.environment;
+    const { nodes, down } = this.cluster;
     const model = {
       servers: nodes,
       alive: nodes - 1 - down.length,
@@ -232,12 +233,11 @@ export class RangeModel {
 
   estimate(timeouts: Timeouts, size: number): RangeEstimate {
     const key = [timeouts.minMs, timeouts.maxMs, timeouts.heartbeatMs].join();
-    const newSample = (): RangeSample =>
-      new RangeSample(rulesIn(timeouts, this.environment), failoverEnvironment(this.environment));
+    const newSample = (): RangeSample => new RangeSample(withTimeouts(this.cluster, timeouts));
     return cached(this.#samples, key, newSample).estimate(size);
   }
 
   #rules(timeouts: Timeouts): ElectionRules {
-    return onTicks(stabilityRulesIn(timeouts, this.environment), this.environment.timerQuantumMs);
+    return stabilityRules(withTimeouts(this.cluster, timeouts));
   }
 }

@@ -2,11 +2,12 @@ import { cached } from '../../shared/basics/cache';
 import type { Proportion } from '../../shared/basics/estimates';
 import { wilson } from '../../shared/basics/proportion';
 import { ascending, quantile } from '../../shared/basics/quantile';
+import type { ClusterDescription } from '../../shared/predict/description';
 import { TAIL_SHARE } from '../../shared/results/rangeRule';
-import type { ElectionRules } from '../../shared/systems/elections';
 import { Failovers } from '../simulation/failover';
-import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { throwIfCancelled } from './cancellation';
+import { electionRules } from './electionRules';
+import { failoverEnvironment } from './predictedCrashes';
 import { FEWEST_CRASHES } from './sampleSize';
 
 /** Sample sizes of the search. Each larger size is used only for widths that the previous one has not ruled out. */
@@ -50,10 +51,10 @@ export class RangeSample {
   readonly #splits: number[] = [];
   #givenUp = 0;
 
-  /** @param rules must have a heartbeat interval no longer than the minimum timeout */
-  constructor(rules: ElectionRules, environment: FailoverEnvironment) {
-    this.#failovers = new Failovers(rules, environment, SEED);
-    this.#mostWork = Math.max(3, environment.nodes - 6);
+  /** @param cluster must have a heartbeat interval no longer than the minimum timeout */
+  constructor(cluster: ClusterDescription) {
+    this.#failovers = new Failovers(electionRules(cluster), failoverEnvironment(cluster), SEED);
+    this.#mostWork = Math.max(3, cluster.nodes - 6);
   }
 
   /** Returns the estimate for a sample of this size, simulating more if needed. Earlier calls do not affect it. */

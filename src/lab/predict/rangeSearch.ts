@@ -58,7 +58,7 @@ export class RangeSearch {
     private readonly current: Timeouts,
     wantsHeadroom = true,
   ) {
-    const { stalls } = model.environment;
+    const { stalls } = model.cluster;
     this.#needsHeadroom = wantsHeadroom && !isDeepStrictEqual(stalls.duration, ASSUMED_STALLS.duration);
   }
 
@@ -103,7 +103,7 @@ export class RangeSearch {
   hasHeadroom(timeouts: Timeouts): boolean {
     const { model, goal } = this;
     if (!this.#needsHeadroom) return true;
-    const { duration, perDay } = model.environment.stalls;
+    const { duration, perDay } = model.cluster.stalls;
     const surviveMs = duration.kind === 'fixed' && perDay > goal.spuriousPerDay ? HEADROOM * duration.ms : 0;
     return (
       model.survivesPauseMs(timeouts) >= surviveMs &&
@@ -127,7 +127,7 @@ export class RangeSearch {
 
   #paces(minMs: number): Pace[] {
     const { current, goal, model } = this;
-    const limitMs = (1000 * (model.environment.nodes - 1)) / (goal.heartbeatsPerSecond ?? Infinity);
+    const limitMs = (1000 * (model.cluster.nodes - 1)) / (goal.heartbeatsPerSecond ?? Infinity);
     return pacesAt(minMs, current, limitMs);
   }
 

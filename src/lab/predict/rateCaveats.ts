@@ -1,8 +1,7 @@
 import type { Proportion } from '../../shared/basics/estimates';
 import { mostJitterMs, USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
-import type { LinkedServers } from '../../shared/delays/places';
-import type { Timeouts } from '../../shared/predict/advice';
-import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
+import type { Environment } from '../../shared/experiment/environment';
+import type { ClusterDescription } from '../../shared/predict/description';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
 import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
@@ -16,30 +15,28 @@ const GLANCE: SampleSize = { ...USUAL_SAMPLE, elections: 1000 };
 const notableFrom = (rate: number): number => Math.max(NOTABLE.times * rate, rate + NOTABLE.points);
 
 /** Predicts the built-in nodes' split-vote rate with jitter and on separate ticks, where either matters. */
-export function rateCaveatsOf(timeouts: Timeouts, environment: RangeEnvironment): RateCaveats {
-  const jitter = jitterCaveat(environment, (links, size) => crashesIfAny(timeouts, links, size));
-  if (!ticksTogether(environment)) return jitter;
-  const apart = crashesIfAny(timeouts, { ...environment, timerPhase: 'own' })?.summary.splitVoteRate;
+export function rateCaveatsOf(cluster: ClusterDescription): RateCaveats {
+  const jitter = jitterCaveat(cluster);
+  if (!ticksTogether(cluster)) return jitter;
+  const apart = crashesIfAny({ ...cluster, timerPhase: 'own' })?.summary.splitVoteRate;
   return { ...jitter, onOwnTicks: apart === undefined ? null : rateOf(apart) };
 }
 
-export function ticksTogether({
-  timerQuantumMs = 0,
-  timerPhase,
-}: Pick<RangeEnvironment, 'timerQuantumMs' | 'timerPhase'>): boolean {
+export function ticksTogether({ timerQuantumMs, timerPhase }: Environment): boolean {
   return timerQuantumMs > 0 && timerPhase !== 'own';
 }
 
-/** @param simulate simulates leader crashes of the same cluster on other links */
-export function jitterCaveat<Links extends LinkedServers>(
-  constant: Links,
-  simulate: (links: Links, size: SampleSize) => SimulatedCrashes | null,
+/** @param simulate simulates leader crashes; defaults to those of the built-in nodes */
+export function jitterCaveat(
+  constant: ClusterDescription,
+  simulate: (cluster: ClusterDescription, size: SampleSize) => SimulatedCrashes | null = crashesIfAny,
 ): RateCaveats {
   const longestMs = mostJitterMs(constant);
   // Two survivors split whenever both stand, in whichever order their requests arrive.
   if (longestMs === 0 || constant.nodes <= 3) return {};
   const jittered = withUsualJitter(constant);
-  const rate = (links: Links, size: SampleSize) => simulate(links, size)?.summary.splitVoteRate;
+  const rate = (cluster: ClusterDescription, size: SampleSize) =>
+    simulate(cluster, size)?.summary.splitVoteRate;
   const atMost = rate(jittered, GLANCE)?.high ?? 0;
   if (atMost < notableFrom(0) || atMost < notableFrom(rate(constant, GLANCE)?.low ?? 1)) return {};
   const [before, after] = [rate(constant, USUAL_SAMPLE), rate(jittered, USUAL_SAMPLE)];

@@ -1,25 +1,26 @@
 import { cached, LruCache } from '../../shared/basics/cache';
 import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
-import { same } from '../../shared/basics/same';
+import { canonical, same } from '../../shared/basics/same';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
 import { withUsualJitter } from '../../shared/delays/jitter';
 import {
   ASSUMED_STALLS,
   DEFAULT_TIMEOUTS,
-  dependsOnWrites,
   GOAL_NAMES,
   goalsInForce,
   MAX_LOSS,
   meets,
-  writeRateOf,
+  timeoutsOf,
+  withTimeouts,
   type AdvicePoint,
   type Recommendation,
 } from '../../shared/predict/advice';
-import type { RangeEnvironment, RangeQuestion } from '../../shared/predict/adviceInputs';
+import type { RangeQuestion } from '../../shared/predict/adviceInputs';
+import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { curedWeaknesses } from '../../shared/predict/hardship';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
-import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
+import { USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';
 import { FINE } from './rangeSample';
 import { RangeSearch, type Choice } from './rangeSearch';
@@ -33,18 +34,21 @@ const MOST_SAMPLES = 600;
 
 const models = new LruCache<RangeModel>(1);
 
-/** Leaves client load out of the failovers, as it delays those of all ranges alike. Its writes still hold up replies. */
-function unloaded(environment: RangeEnvironment): RangeEnvironment {
-  const writesPerSecond = dependsOnWrites(environment) ? writeRateOf(environment) : 0;
-  return { ...environment, clientLoadPerSecond: 0, writesPerSecond };
+/**
+ * Returns what a model of a cluster's ranges depends on. Client load delays the failovers of all ranges alike, and its
+ * writes hold up replies only with CheckQuorum.
+ */
+function forAnyRange(cluster: ClusterDescription): ClusterDescription {
+  const writesPerSecond = cluster.checkQuorum ? cluster.writesPerSecond : 0;
+  return { ...withoutLoad(withTimeouts(cluster, DEFAULT_TIMEOUTS)), writesPerSecond };
 }
 
-/** Caches the last environment's model, as most requests only try another range in the same environment. */
-export function rangeModel(loaded: RangeEnvironment): RangeModel {
-  const environment = unloaded(loaded);
-  const key = JSON.stringify(environment);
-  if ((models.get(key)?.samples ?? 0) > MOST_SAMPLES) models.set(key, new RangeModel(environment));
-  return cached(models, key, () => new RangeModel(environment));
+/** Caches the last cluster's model, as most requests only try another range in the same cluster. */
+export function rangeModel(described: ClusterDescription): RangeModel {
+  const cluster = forAnyRange(described);
+  const key = canonical({ ...cluster, assumed: null });
+  if ((models.get(key)?.samples ?? 0) > MOST_SAMPLES) models.set(key, new RangeModel(cluster));
+  return cached(models, key, () => new RangeModel(cluster));
 }
 
 /** The outcome of the search, with the search's own figures. */
@@ -62,14 +66,15 @@ interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
  * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
 export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chosen {
-  const { environment, current: timeouts = DEFAULT_TIMEOUTS } = question;
-  if (hasNodeTimeouts(environment)) throw new LabError('bad-argument', NO_RECOMMENDATION);
-  if (environment.loss > MAX_LOSS) {
+  const { cluster } = question;
+  const timeouts = timeoutsOf(cluster);
+  if (hasNodeTimeouts(cluster)) throw new LabError('bad-argument', NO_RECOMMENDATION);
+  if (cluster.loss > MAX_LOSS) {
     const reason = `timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`;
     throw new LabError('bad-argument', noRange(reason).trade);
   }
   const goal = goalsInForce(question);
-  const model = modelOf(environment);
+  const model = modelOf(cluster);
   const search = new RangeSearch(model, goal, timeouts);
   const choice = search.best();
   const current = search.point(timeouts, FINE);
@@ -102,11 +107,11 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
  * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
 export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL_SAMPLE): Recommendation {
-  const { environment } = question;
+  const { cluster } = question;
   const { choice, lacksHeadroom, weaknesses, ...chosen } = chooseRange(question);
   const limited = { ...size, budgetEvents: undefined };
-  const shown = (point: AdvicePoint): AdvicePoint => withShownFigures(point, environment, limited);
-  const current = withShownFigures(chosen.current, environment, size);
+  const shown = (point: AdvicePoint): AdvicePoint => withShownFigures(point, cluster, limited);
+  const current = withShownFigures(chosen.current, cluster, size);
   if (choice === null) {
     return {
       current,
@@ -126,9 +131,9 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     current,
     recommended,
     forSplitLimit: choice.forSplitLimit && shown(choice.forSplitLimit),
-    badDay: badDayOf(recommended, environment, limited),
+    badDay: badDayOf(withTimeouts(cluster, recommended), limited),
     hardship: weaknesses.deciding && (weaknesses.cured[0] ?? weaknesses.deciding),
-    fragileWidthMs: rangeModel(environment).fragileWidthMs(recommended),
+    fragileWidthMs: rangeModel(cluster).fragileWidthMs(recommended),
   };
   const keepsFragile = keeps && current.maxMs - current.minMs < found.fragileWidthMs;
   const words = recommendationInWords({
@@ -136,13 +141,13 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     missed: GOAL_NAMES.filter((name) => !meets(goalsInForce(question), name, chosen.recommended.outlook)),
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
-    widerOnBadDay: keepsFragile ? badDayOf(choice.preferred, environment, limited) : null,
+    widerOnBadDay: keepsFragile ? badDayOf(withTimeouts(cluster, choice.preferred), limited) : null,
     weaknesses,
     unlowered: choice.unlowered ? shown(choice.unlowered) : null,
     goal: goalsInForce(question),
-    shortestMinMs: rangeModel(environment).shortestMinMs,
+    shortestMinMs: rangeModel(cluster).shortestMinMs,
     lacksHeadroom,
-    areStallsAssumed: same(environment.stalls, ASSUMED_STALLS),
+    areStallsAssumed: same(cluster.stalls, ASSUMED_STALLS),
     jittered: keeps ? choiceWithJitter(question, current) : null,
   });
   return { ...found, ...words };
@@ -150,13 +155,13 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
 
 /** Repeats the choice with the usual jitter, if the current range then splits clearly more votes; otherwise null. */
 function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): JitteredChoice | null {
-  const { environment } = question;
-  const { withJitter: rate } = jitterCaveat(environment, (links, size) => crashesIfAny(current, links, size));
+  const { cluster } = question;
+  const { withJitter: rate } = jitterCaveat(cluster);
   if (rate === undefined || !splitsClearlyLess(rate.splitVotes, current.outlook.splitVotes)) return null;
   // A model of its own leaves the cached one to the tuning curves.
   const chosen = chooseRange(
-    { ...question, environment: withUsualJitter(environment) },
-    (jittered) => new RangeModel(unloaded(jittered)),
+    { ...question, cluster: withUsualJitter(cluster) },
+    (jittered) => new RangeModel(forAnyRange(jittered)),
   );
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }

@@ -1,18 +1,12 @@
 import type { RunAgreement } from '../../shared/predict/agreement';
 import { predictedSplitShare } from '../../shared/predict/predictedRate';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
-import {
-  PREDICTED_ELECTIONS,
-  type PredictRequest,
-  type Prediction,
-  type SimulatedSettings,
-} from '../../shared/predict/prediction';
+import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
+import { PREDICTED_ELECTIONS, type Prediction, type PredictQuestion } from '../../shared/predict/prediction';
 import { splitVoteRateOf } from '../../shared/results/unknownOutcomes';
 import { thin } from '../../shared/basics/histogram';
-import { withPredictedWrite } from '../../shared/experiment/chargedWrites';
+import { serverIds } from '../../shared/basics/ids';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { settingsOf } from '../../shared/experiment/liveSettings';
-import { nonParticipants } from '../../shared/experiment/participants';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -35,8 +29,8 @@ export interface ComparableRun {
 }
 
 export type Predict = (
-  request: PredictRequest & SimulatedSettings,
-  running: RunningCluster,
+  question: PredictQuestion,
+  running: RunningCluster | null,
   budgetEvents?: number,
 ) => Prediction | Promise<Prediction>;
 
@@ -59,23 +53,12 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
   const { experiment, trials } = run;
   if (trials.length === 0 || !isComparable(experiment)) return null;
   const machine = run.summary?.machine ?? UNKNOWN_MACHINE;
-  const absent = absentFrom(trials);
-  const { cluster, system, environment, conditions } = experiment;
-  const { leader } = conditions;
-  const down = nonParticipants(cluster.nodes, conditions);
+  const cluster = describeRun(experiment, trials);
   const elections = Math.min(ELECTIONS.most, Math.max(ELECTIONS.least, trials.length));
-  const settings = settingsOf(experiment);
-  const running: RunningCluster = {
-    settings,
-    measured: machine,
-    environment,
-    absent,
-    // Imported trials record only how many nodes were absent, not which.
-    ...(down.length === absent && { conditions: { down: [...down], leader } }),
-  };
-  const onMachine = await predict({ settings, system, elections, seed: SEED }, running, BUDGET_EVENTS);
+  const running = { settings: cluster, measured: machine };
+  const onMachine = await predict({ cluster, elections, seed: SEED }, running, BUDGET_EVENTS);
   if (onMachine.simulated === null) return null;
-  const predicted = await predictedFor(experiment, running, predict);
+  const predicted = await predictedFor(cluster, predict);
   if (predicted === null) return null;
   const { summary, downtimesMs } = onMachine.simulated;
   const { capped, downtimeMs } = summary;
@@ -95,19 +78,10 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
 
 /** Predicts a run's settings without its machine's delays, from the same sample as Live and `predict`. */
 async function predictedFor(
-  experiment: Experiment,
-  running: RunningCluster,
+  cluster: ClusterDescription,
   predict: Predict,
 ): Promise<RunAgreement['predicted'] | null> {
-  const { environment } = withPredictedWrite(experiment);
-  const { persist, lossBursts, extraEntries } = environment;
-  // Only the Raft core simulates loss bursts and unequal logs, so it gets them with an ideal machine.
-  const separatesMachine = lossBursts === null && extraEntries.length === 0;
-  const { settings } = running;
-  const prediction = await predict(
-    { settings, system: experiment.system, persist, elections: PREDICTED_ELECTIONS, seed: SEED },
-    { ...running, measured: UNKNOWN_MACHINE, environment, separatesMachine },
-  );
+  const prediction = await predict({ cluster, elections: PREDICTED_ELECTIONS, seed: SEED }, null);
   if (prediction.simulated === null) return null;
   const { summary, downtimesMs } = prediction.simulated;
   return {
@@ -139,13 +113,13 @@ function isComparable(experiment: Experiment): boolean {
   return engine === 'processes' && kind === 'leader-crash' && whyNotCompared(experiment) === null;
 }
 
-/**
- * Returns how many servers took no part in the first trial, excluding the leader. The other trials are assumed to
- * match.
- */
-export function absentFrom(trials: readonly ComparedTrial[]): number {
-  const [first] = trials;
-  return first === undefined ? 0 : first.nodes - 1 - first.alive;
+/** Describes a run's cluster with as many nodes down as in its first trial. The other trials are assumed to match. */
+export function describeRun(experiment: Experiment, [first]: readonly ComparedTrial[]): ClusterDescription {
+  const cluster = describeExperiment(experiment);
+  const absent = first === undefined ? 0 : first.nodes - 1 - first.alive;
+  if (absent === cluster.down.length) return cluster;
+  // Imported trials record only how many nodes were absent, not which.
+  return { ...cluster, down: serverIds(cluster.nodes).slice(cluster.nodes - absent), leader: undefined };
 }
 
 function measuredTrials(trials: readonly ComparedTrial[]) {

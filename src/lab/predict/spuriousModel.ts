@@ -1,7 +1,9 @@
 import { sumSimple as sum } from 'simple-statistics';
 import { cached, once } from '../../shared/basics/cache';
-import { writeRateOf, type AdviceEnvironment, type SpuriousRate } from '../../shared/predict/advice';
-import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { preferredNodes } from '../../shared/cluster/nodeTimeouts';
+import type { SpuriousRate } from '../../shared/predict/advice';
+import { writesPerDay, type ClusterDescription } from '../../shared/predict/description';
+import { isNone } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
@@ -12,21 +14,11 @@ import { holdNothing } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
 import { sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
-import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
+import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY } from './stallModel';
 
-export interface SpuriousEnvironment extends Pick<
-  AdviceEnvironment,
-  'nodes' | 'latency' | 'places' | 'loss' | 'stalls' | 'writesPerSecond' | 'clientLoadPerSecond'
-> {
-  readonly down?: readonly NodeId[] | undefined;
-  /** The nodes that win elections wherever they are, because of their shorter timeouts. */
+export interface SpuriousEnvironment extends ClusterDescription {
+  /** The nodes that win elections wherever they are. Defaults to those with the shortest timeouts. */
   readonly preferred?: readonly NodeId[];
-  /** Rate and duration of the log syncs that can stall another system's leader. If undefined, none does. */
-  readonly syncs?: Stalls | undefined;
-  /** Duration of a built-in follower's write, for which its replies wait. If undefined, writes take no time. */
-  readonly persist?: Distribution | undefined;
-  /** How late a timer fires. If undefined, timers are punctual. */
-  readonly timerNoise?: Distribution | undefined;
   /** Delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round. */
   readonly constantMs?: number;
 }
@@ -65,7 +57,7 @@ export class SpuriousModel {
   /** Number of unresponsive followers at which the leader loses its quorum. */
   readonly #tooMany: number;
   readonly #seats: readonly Seat[];
-  readonly #writes = once(() => oneWay(this.#environment.persist ?? NO_DELAY, 0).arrivals);
+  readonly #writes = once(() => oneWay(this.#environment.persist, 0).arrivals);
 
   /** @param silencesOf links to share with other models of the same loss */
   constructor(environment: SpuriousEnvironment, silencesOf = sharedSilences(environment.loss)) {
@@ -102,7 +94,8 @@ export class SpuriousModel {
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
     const { network, held } = this.#amongLeaders(rules, newTermsPerDay);
-    const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
+    const syncs = { perDay: writesPerDay(this.#environment), duration: this.#environment.persist };
+    const sources = [this.#environment.stalls, rules.diskStallsLeader ? syncs : undefined];
     const otherTermsPerDay = newTermsPerDay + network + held;
     const [stalls = 0, synced = 0] = electionsPerDay(rules, this.#followers, sources, otherTermsPerDay);
     const disk = held + synced;
@@ -114,7 +107,7 @@ export class SpuriousModel {
    * last. A site that cannot keep a leader soon loses it to one that can.
    */
   #amongLeaders(rules: ElectionRules, newTermsPerDay: number): Record<'network' | 'held', number> {
-    const { preferred = [], timerNoise = NO_DELAY } = this.#environment;
+    const { preferred = preferredNodes(this.#environment), timerNoise } = this.#environment;
     const timings = [{ chance: 1, rules }, ...lateHeartbeats(rules, timerNoise)];
     const nearestMs = Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs));
     const terms = this.#seats.map(({ nodes, majorityRoundTripMs, followers }) => {
@@ -207,8 +200,7 @@ export class SpuriousModel {
    */
   #heldPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
     const { heartbeatMs, stepsDown } = rules;
-    const { persist: duration = NO_DELAY } = this.#environment;
-    const perSecond = writeRateOf(this.#environment);
+    const { persist: duration, writesPerSecond: perSecond } = this.#environment;
     if (stepsDown === null || !isBuiltIn(rules) || holdNothing({ perSecond, duration }, heartbeatMs))
       return 0;
     const held = eachOf(followers, ({ link }) => link.held(rules, stepsDown, perSecond, duration));
@@ -263,8 +255,8 @@ export function beatsRival({ follower, preVote }: ElectionRules, fartherMs: numb
 export class SpuriousRates {
   readonly #models: readonly SpuriousModel[];
 
-  /** @param added the delay that the machines add to every link */
-  constructor(environment: SpuriousEnvironment, added: Distribution) {
+  constructor(environment: ClusterDescription) {
+    const { ownLatency: added } = environment;
     const silencesOf = sharedSilences(environment.loss);
     const machines = { latency: added, places: null, constantMs: medianOf(linkDelays(environment)[0]) };
     this.#models = [

@@ -2,17 +2,13 @@ import { sumSimple as sum } from 'simple-statistics';
 import { longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
+import type { Stalls } from '../../shared/predict/advice';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { meanOfFalling } from './quadrature';
 
 /** Assumed daily rate of new terms from restarts and leadership transfers. A lower rate predicts fewer elections. */
 export const NEW_TERMS_PER_DAY = 1;
-
-export interface Stalls {
-  readonly perDay: number;
-  readonly duration: Distribution;
-}
 
 /** Whether PreVote protects a healthy leader, which requires voters to refuse candidates while they hear from it. */
 export const isGuarded = ({ preVote, refuses }: ElectionRules): boolean => preVote && refuses !== null;

@@ -13,6 +13,7 @@ import { beyondSetup, hasFaults, setupOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
 import { MAX_LOSS, type Timeouts } from '../../shared/predict/advice';
 import { clusterQuestion } from '../../shared/predict/adviceInputs';
+import { describeCluster } from '../../shared/predict/description';
 import {
   bestMeasured,
   chosenRange,
@@ -146,7 +147,9 @@ function advisedOnLive(experiment: Experiment): Timeouts | null {
   const isOnLive =
     experiment.engine === 'processes' && !hasFaults(setup) && beyondSetup(experiment).length === 0;
   if (!isOnLive || system !== undefined || hasNodeTimeouts(settings) || settings.loss > MAX_LOSS) return null;
-  const { minMs, maxMs, heartbeatMs } = chooseRange(clusterQuestion(settings, null)).recommended;
+  const { minMs, maxMs, heartbeatMs } = chooseRange(
+    clusterQuestion(describeCluster(settings), null),
+  ).recommended;
   return { minMs, maxMs, heartbeatMs };
 }
 

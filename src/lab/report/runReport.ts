@@ -14,7 +14,7 @@ import { wilson } from '../../shared/basics/proportion';
 import { unpredicted } from '../../shared/predict/unpredicted';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
 import { rateCaveatsIn } from '../predict/forecast';
-import { absentFrom, agreementOfRun, type Predict } from '../predict/runAgreement';
+import { describeRun, agreementOfRun, type Predict } from '../predict/runAgreement';
 import { loadWholeRun, type WholeRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
 import type { ExperimentFile } from '../runs/runFiles';
@@ -82,18 +82,19 @@ export async function readRunReport(
  * nodes. The latency that the machine adds is taken from its measured round trip.
  */
 async function theoryOf(
-  { kind, system, cluster, environment, conditions }: Experiment,
+  experiment: Experiment,
   { summary, trials }: Pick<WholeRun, 'summary' | 'trials'>,
   predict: Predict,
 ): Promise<RunReport['theory']> {
+  const { kind, system, cluster, environment, conditions } = experiment;
   const areAlike = unpredicted(conditions, cluster.nodes).length + conditions.nodeTimeouts.length === 0;
   if (kind !== 'leader-crash' || system !== undefined || !areAlike) return null;
   const simulatedRoundTripMs = 2 * (medianOf(slowestLink(cluster)) + medianOf(environment.ownLatency));
   const measured = summary.machine ?? { roundTripMs: simulatedRoundTripMs, persistMs: null };
-  const settings = settingsOf({ cluster, conditions });
+  const settings = describeRun(experiment, trials);
   const { theory, assumptions } = await predict(
-    { settings, elections: 0, seed: 0 },
-    { settings, measured, absent: absentFrom(trials) },
+    { cluster: settings, elections: 0, seed: 0 },
+    { settings, measured },
     0,
   );
   return { splitProbability: theory.splitProbability, assumptions };

@@ -1,7 +1,7 @@
 import { cached } from '../../shared/basics/cache';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { settingsOf } from '../../shared/experiment/liveSettings';
+import { describeExperiment } from '../../shared/predict/description';
 import type { SweepCell, SweepCellState } from '../../shared/sweep/sweepData';
 import { gridSize } from '../../shared/sweep/grid';
 import { rangeAxis } from '../../shared/sweep/preferredCells';
@@ -166,7 +166,7 @@ export function withCalculated(
   }));
   if (assumed === null || stalls === undefined)
     return { summary: { ...summary, calculatedSpuriousPerDay: assumed }, stability };
-  const calculatedSpuriousPerDay = assumed + measuredStallsPerDay(settingsOf(experiment), stalls);
+  const calculatedSpuriousPerDay = assumed + measuredStallsPerDay(describeExperiment(experiment), stalls);
   return {
     summary: { ...summary, calculatedSpuriousPerDay, stallsObservedMs: stalls.observedMs },
     stability,

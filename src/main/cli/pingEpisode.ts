@@ -1,10 +1,9 @@
-import { stabilityOf } from '../../lab/predict/stability';
+import { stabilityRules } from '../../lab/predict/electionRules';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
 import type { Episode } from '../../shared/delays/pingEpisode';
-import { ASSUMED_STALLS, type Recommendation } from '../../shared/predict/advice';
+import type { Recommendation } from '../../shared/predict/advice';
+import type { ClusterDescription } from '../../shared/predict/description';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
-import type { PredictRequest, SimulatedSettings } from '../../shared/predict/prediction';
-import type { ElectionRules } from '../../shared/systems/elections';
 import { note } from '../../terminal/io/output';
 
 /**
@@ -14,18 +13,14 @@ import { note } from '../../terminal/io/output';
  */
 export function noteEpisode(
   episode: Episode,
-  { settings, system, stalls = ASSUMED_STALLS }: PredictRequest & SimulatedSettings,
+  cluster: ClusterDescription,
   recommendation: Recommendation | null,
-  rules: ElectionRules | undefined,
+  rules = stabilityRules(cluster),
 ): void {
   const warning = episodeWarning(episode, {
-    stall: stalls.duration,
+    stall: cluster.stalls.duration,
     currentPauseMs: recommendation?.current.outlook.survivesPauseMs,
-    survivesPauseMs:
-      recommendation?.recommended.outlook.survivesPauseMs ??
-      (rules
-        ? survivesPauseMs(rules)
-        : stabilityOf({ ...settings, ...(system && { system }) }).survivesPauseMs),
+    survivesPauseMs: recommendation?.recommended.outlook.survivesPauseMs ?? survivesPauseMs(rules),
   });
   if (warning !== null) note(warning);
 }

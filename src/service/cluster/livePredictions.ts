@@ -1,9 +1,9 @@
-import { runningCluster, type RunningCluster } from '../../lab/predict/machineModel';
+import type { RunningCluster } from '../../lab/predict/machineModel';
 import { LabError } from '../../shared/basics/errors';
 import { thin } from '../../shared/basics/histogram';
 import type { LabApi } from '../../shared/contract/calls';
-import { DEFAULT_CONDITIONS } from '../../shared/experiment/conditions';
-import type { Prediction, PredictRequest } from '../../shared/predict/prediction';
+import { describeCluster } from '../../shared/predict/description';
+import type { Prediction, PredictQuestion } from '../../shared/predict/prediction';
 import type { LiveCluster } from './liveCluster';
 
 export type LivePredictions = Pick<
@@ -15,7 +15,7 @@ export type LivePredictions = Pick<
 const MOST_DOWNTIMES = 2000;
 
 interface Simulations {
-  predict(request: PredictRequest, running: RunningCluster | null): Promise<Prediction>;
+  predict(question: PredictQuestion, running: RunningCluster | null): Promise<Prediction>;
   readonly features: Omit<LivePredictions, 'predict'>;
 }
 
@@ -28,24 +28,27 @@ export function livePredictions(
   live: { readonly cluster: LiveCluster | null },
   jobs: { readonly isMeasuring: boolean },
 ): LivePredictions {
-  function runningFor({ system, faults = DEFAULT_CONDITIONS }: PredictRequest): RunningCluster | null {
-    const { cluster } = live;
-    // Use the live cluster's measured delays only for a prediction about the same system.
-    if (cluster === null || cluster.system !== system) return null;
-    return { ...runningCluster(cluster.settings, cluster.machine, faults), separatesMachine: true };
-  }
-
   async function unlessMeasuring<T>(simulate: () => Promise<T>): Promise<T> {
     if (jobs.isMeasuring) throw new LabError('busy', 'Nothing is simulated during a measurement.');
     return await simulate();
   }
 
   return {
-    async predict(request) {
-      const elections = jobs.isMeasuring ? 0 : request.elections;
+    async predict({ settings, system, faults, elections, seed }) {
+      const { cluster } = live;
+      // The live cluster's measured delays apply only to the same system, and its faults only to as many nodes.
+      const running =
+        cluster === null || cluster.system !== system
+          ? null
+          : { settings: cluster.settings, measured: cluster.machine, separatesMachine: true };
+      const own = running?.settings.nodes === settings.nodes ? faults : {};
       const { simulated, ...calculated } = await backend.predict(
-        { ...request, elections },
-        runningFor(request),
+        {
+          cluster: describeCluster({ ...settings, ...own, system }),
+          elections: jobs.isMeasuring ? 0 : elections,
+          seed,
+        },
+        running,
       );
       return {
         ...calculated,

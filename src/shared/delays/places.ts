@@ -181,11 +181,6 @@ export function withLinkDelays<T extends Pick<LinkedServers, 'latency' | 'places
   };
 }
 
-/** Returns the same servers with every link's delay multiplied by `times`. */
-export function scaledLinks({ nodes, latency, places }: LinkedServers, times: number): LinkedServers {
-  return withLinkDelays({ nodes, latency, ...(places && { places }) }, (delay) => scaledDelay(delay, times));
-}
-
 /** Precomputes `valueOf` for every link's delay and returns a lookup function fast enough to call per message. */
 export function linkTable<T>(
   servers: LinkedServers,

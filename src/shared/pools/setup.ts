@@ -5,7 +5,7 @@ import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { asExperimentFields, settingsOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
-import { timeoutsOf, timingAt, type Timeouts } from '../predict/advice';
+import { timeoutsOf, withTimeouts } from '../predict/advice';
 import { nonDefaults } from '../settings/describe';
 import { canonical, same } from '../basics/same';
 import { withFlushes } from '../experiment/chargedWrites';
@@ -66,10 +66,6 @@ export function hasFaults({ own }: Setup): boolean {
 
 export function sameTimeouts(a: CommonSettings, b: CommonSettings): boolean {
   return same(timeoutsOf(a), timeoutsOf(b));
-}
-
-export function withTimeouts(settings: ClusterSettings, timeouts: Timeouts): ClusterSettings {
-  return { ...settings, ...timingAt(timeouts, settings) };
 }
 
 /** Whether two setups are equal except for the election timeout range and the heartbeat interval. */

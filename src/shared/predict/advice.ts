@@ -3,10 +3,9 @@ import { FILE_LIMITS } from '../basics/limits';
 import { distributionSchema } from '../delays/distribution';
 import { seedSchema } from '../experiment/fields';
 import type { Proportion } from '../basics/estimates';
-import { MS_PER_DAY } from '../basics/quantity';
 import { MAX_NODES, type NodeId } from '../basics/ids';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
-import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type Timing } from '../cluster/settings';
+import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } from '../cluster/settings';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 import type { Hardship } from './hardship';
@@ -56,7 +55,7 @@ export const adviceEnvironmentSchema = z
     /** The site of each node. If undefined or null, all links have the same latency. */
     places: z.optional(z.nullable(placesSchema)),
     persist: distributionSchema,
-    /** Log syncs per second on each server. For the default, see `writeRateOf`. */
+    /** Log syncs per second on each server. Defaults to the client load, or else `ASSUMED_WRITES_PER_SECOND`. */
     writesPerSecond: z.number().min(0).max(MAX_WRITES_PER_SECOND).optional(),
     /** Probability that a message is lost, independently for each message. */
     loss: z.number().min(0).max(MAX_LOSS),
@@ -76,39 +75,18 @@ export const adviceEnvironmentSchema = z
   .refine(hasNodeForEachSite, MORE_SITES_THAN_NODES);
 export type AdviceEnvironment = z.infer<typeof adviceEnvironmentSchema>;
 
+export type Stalls = AdviceEnvironment['stalls'];
+
 /** The stalls assumed for each node if the user supplies none. */
 export const ASSUMED_STALLS = {
   perDay: 24,
   duration: { kind: 'exponential', meanMs: 20 },
-} as const satisfies AdviceEnvironment['stalls'];
+} as const satisfies Stalls;
 
 /** Safety factor for stalls, because a future stall may be longer than any that was stated or measured. */
 export const HEADROOM = 1.2;
 
 export const ASSUMED_WRITES_PER_SECOND = 10;
-
-export type WriteLoad = Pick<AdviceEnvironment, 'writesPerSecond' | 'clientLoadPerSecond'>;
-
-/** Returns the writes per second on each server that follow from the inputs, or undefined if they give none. */
-export function givenWriteRate({ writesPerSecond, clientLoadPerSecond = 0 }: WriteLoad): number | undefined {
-  return writesPerSecond ?? (clientLoadPerSecond > 0 ? clientLoadPerSecond : undefined);
-}
-
-export function writeRateOf(load: WriteLoad): number {
-  return givenWriteRate(load) ?? ASSUMED_WRITES_PER_SECOND;
-}
-
-export function syncsPerDay(load: WriteLoad): number {
-  return (writeRateOf(load) * MS_PER_DAY) / 1000;
-}
-
-/** Whether a slow write on the followers can depose a built-in leader, which then steps down for lack of replies. */
-export function dependsOnWrites({
-  checkQuorum,
-  leasesOnly,
-}: Pick<AdviceEnvironment, 'checkQuorum' | 'leasesOnly'>): boolean {
-  return checkQuorum && leasesOnly !== true;
-}
 
 const timeoutMs = z.number().min(1).max(MAX_TIMEOUT_MS);
 /** An election timeout range with its heartbeat interval. */
@@ -120,7 +98,11 @@ export type Timeouts = z.infer<typeof timeoutsSchema>;
 /** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
 export type Pace = Omit<Timeouts, 'maxMs'>;
 
-export function timeoutsOf({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs }: Timing): Timeouts {
+export function timeoutsOf({
+  electionTimeoutMinMs,
+  electionTimeoutMaxMs,
+  heartbeatMs,
+}: Omit<Timing, 'candidateTimeout'>): Timeouts {
   return { minMs: electionTimeoutMinMs, maxMs: electionTimeoutMaxMs, heartbeatMs };
 }
 
@@ -215,6 +197,10 @@ export function timingAt(
   { preVote, checkQuorum }: Pick<AdviceEnvironment, 'preVote' | 'checkQuorum'>,
 ): Timing {
   return { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs, preVote, checkQuorum };
+}
+
+export function withTimeouts<T extends CommonSettings>(settings: T, timeouts: Timeouts): T {
+  return { ...settings, ...timingAt(timeouts, settings) };
 }
 
 export const GOAL_NAMES = ['p99DowntimeMs', 'spuriousPerDay', 'splitVotes', 'heartbeatsPerSecond'] as const;

@@ -11,21 +11,19 @@ import { SYSTEMS } from '../systems';
 import { timedFailureOf } from '../systems/system';
 import {
   DEFAULT_TIMEOUTS,
-  dependsOnWrites,
-  givenWriteRate,
   GOAL_NAMES,
   goalsInForce,
   meets,
   valueOf,
-  writeRateOf,
   type AdviceGoal,
   type AdvicePoint,
   type AdviceRequest,
   type GoalName,
   type GoalVerdict,
   type Timeouts,
-  type WriteLoad,
 } from './advice';
+import { describeAdvised } from './adviceEnvironment';
+import type { ClusterDescription } from './description';
 import {
   ENVIRONMENT_INPUTS,
   FAILOVER_INPUTS,
@@ -61,9 +59,8 @@ export function settingInWords(point: Timeouts): string {
 }
 
 /** Formats the rate of writes, such as "10 writes per second (assumed)". */
-export function writeRateInWords(load: WriteLoad): string {
-  const rate = writeRateOf(load);
-  const source = givenWriteRate(load) === undefined ? ' (assumed)' : '';
+export function writeRateInWords({ writesPerSecond: rate, assumed }: ClusterDescription): string {
+  const source = assumed.writesPerSecond ? ' (assumed)' : '';
   return `${threeDigits(rate)} ${rate === 1 ? 'write' : 'writes'} per second${source}`;
 }
 
@@ -120,7 +117,7 @@ export function adviceFigures(
     p99DowntimeMs: failover,
     spuriousPerDay: basisOf(
       request,
-      dependsOnWrites(request.environment) ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
+      describeAdvised(request).checkQuorum ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
     ),
     splitVotes: failover,
     heartbeatsPerSecond: `${settings}, summed over all followers`,

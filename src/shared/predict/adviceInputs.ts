@@ -1,24 +1,19 @@
 import { LabError } from '../basics/errors';
 import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
-import { MAX_CLIENT_LOAD, plainLoad } from '../cluster/load';
-import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
-import type { ClusterSettings } from '../cluster/settings';
-import { delayWithTail, medianOf } from '../delays/delayTail';
-import { NO_DELAY, sampleCount, type Distribution } from '../delays/distribution';
+import { delayWithTail } from '../delays/delayTail';
+import { sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
-import { decidingLink } from '../delays/places';
 import {
   ASSUMED_STALLS,
   DEFAULT_GOAL,
   MAX_LOSS,
   MAX_STALLS_PER_DAY,
   MAX_WRITES_PER_SECOND,
-  MOST_LOAD,
-  timeoutsOf,
   type AdviceEnvironment,
   type AdviceRequest,
 } from './advice';
+import type { ClusterDescription } from './description';
 import {
   MAX_ELECTIONS_PER_DAY,
   type Evidence,
@@ -26,8 +21,6 @@ import {
   type Source,
   type TimingInput,
 } from './evidence';
-import type { SimulatedSettings } from './prediction';
-import { assumedWrite } from '../experiment/chargedWrites';
 
 export interface DelayInput extends LinkFile {
   readonly assumedPart?: Evidence['assumedPart'];
@@ -73,65 +66,17 @@ export const ASSUMED_CONDITIONS: Assumed = {
   stalls: ASSUMED_STALLS,
 };
 
-/** Everything but the timeouts that a prediction for the built-in nodes depends on. */
-export type RangeEnvironment = AdviceEnvironment &
-  Omit<SimulatedSettings, 'persist' | 'stalls'> &
-  Pick<ClusterSettings, 'nodeTimeouts'>;
-
-export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals' | 'current'> {
-  readonly environment: RangeEnvironment;
-}
-
-export function clusterEnvironment(
-  settings: ClusterSettings,
-  given: SimulatedSettings = {},
-): RangeEnvironment {
-  const { nodes, latency, places, loss, preVote, checkQuorum, leaseReads, nodeTimeouts } = settings;
-  const { persist = assumedWrite(settings) ?? NO_DELAY, stalls = ASSUMED_STALLS } = given;
-  const { timerNoise, timerQuantumMs, timerPhase, candidateTimeout, leader, down } = given;
-  const clientLoadPerSecond = Math.min(MOST_LOAD, plainLoad(settings).clientLoadPerSecond);
-  const writesPerSecond = writeRateIn(settings, persist);
-  return {
-    nodes,
-    latency,
-    ...(places && { places }),
-    loss,
-    persist,
-    stalls,
-    preVote,
-    // With leases, followers ignore candidates for as long as with CheckQuorum.
-    checkQuorum: checkQuorum || leaseReads === true,
-    ...(!checkQuorum && leaseReads === true && { leasesOnly: true }),
-    ...(clientLoadPerSecond > 0 && { clientLoadPerSecond }),
-    ...(writesPerSecond !== clientLoadPerSecond && { writesPerSecond }),
-    ...(timerNoise && { timerNoise }),
-    ...(timerQuantumMs !== undefined && { timerQuantumMs }),
-    ...(timerPhase !== undefined && { timerPhase }),
-    ...(hasNodeTimeouts(settings) && { nodeTimeouts }),
-    ...(candidateTimeout && { candidateTimeout }),
-    ...(leader !== undefined && { leader }),
-    ...(down && { down }),
-  };
-}
-
-/** Returns the commands per second of a load, which all count as writes. A closed-loop client sends one per commit. */
-function writeRateIn(settings: ClusterSettings, persist: Distribution): number {
-  const { clientLoadPerSecond, clients } = settings;
-  const commitMs = (): number => 2 * medianOf(decidingLink(settings)) + medianOf(persist);
-  return clients ? Math.min(MAX_CLIENT_LOAD, (1000 * clients) / commitMs()) : clientLoadPerSecond;
+export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals'> {
+  /** The cluster with its current timeouts. */
+  readonly cluster: ClusterDescription;
 }
 
 /** @param target the highest acceptable split-vote rate; null for no limit */
-export function clusterQuestion(
-  settings: ClusterSettings,
-  target: number | null,
-  given?: SimulatedSettings,
-): RangeQuestion {
+export function clusterQuestion(cluster: ClusterDescription, target: number | null): RangeQuestion {
   return {
     goal: { ...DEFAULT_GOAL, splitVotes: target ?? DEFAULT_GOAL.splitVotes },
     statedGoals: target === null ? [] : ['splitVotes'],
-    environment: clusterEnvironment(settings, given),
-    current: timeoutsOf(settings),
+    cluster,
   };
 }
 

@@ -1,6 +1,6 @@
 import { percentTick, plural } from '../basics/format';
 import { same } from '../basics/same';
-import { isSameLoad, NO_LOAD } from '../cluster/load';
+import { isSameLoad } from '../cluster/load';
 import { hasNodeTimeouts, withNodeTimeouts } from '../cluster/nodeTimeouts';
 import { FIRST_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
@@ -11,11 +11,12 @@ import { asExperimentFields } from '../experiment/liveSettings';
 import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
 import { SYSTEMS } from '../systems';
 import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
-import { clusterEnvironment } from './adviceInputs';
+import { adviceEnvironmentOf } from './adviceEnvironment';
+import { asSimulated, describeCluster } from './description';
 
 /**
  * This file converts Live's cluster to an experiment and to the Advisor's inputs. Both take what they simulate from
- * `clusterEnvironment`, as Live's own predictions do, so that one cluster gets the same figures on every screen.
+ * its description, as Live's own predictions do, so that one cluster gets the same figures on every screen.
  */
 
 /** Returns settings for the built-in nodes. Another system's timing does not carry over, only its nodes and network. */
@@ -25,11 +26,9 @@ export function asBuiltIn({ system, ...settings }: WantedCluster): ClusterSettin
   return { ...FIRST_SETTINGS, nodes, latency, ...(places && { places }), loss };
 }
 
-/** Replaces the load and the lease reads with what a prediction simulates for them. */
 function asPredicted(settings: ClusterSettings): ClusterSettings {
-  const { checkQuorum, clientLoadPerSecond = 0 } = clusterEnvironment(settings);
-  const load = { ...NO_LOAD, clientLoadPerSecond };
-  return isSameLoad(settings, load) ? settings : { ...settings, ...load, checkQuorum };
+  const simulated = asSimulated(settings);
+  return isSameLoad(settings, simulated) ? settings : simulated;
 }
 
 /** Says how a simulation's settings simplify the live cluster's load, in one sentence per difference. */
@@ -88,10 +87,8 @@ export interface AdvisedCluster {
 export function advisedCluster(live: WantedCluster): AdvisedCluster {
   const settings = withNodeTimeouts(asBuiltIn(live), []);
   const nodes = Math.max(FEWEST_NODES, settings.nodes);
-  return {
-    environment: clusterEnvironment({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) }),
-    current: timeoutsOf(settings),
-  };
+  const cluster = describeCluster({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) });
+  return { environment: adviceEnvironmentOf(cluster), current: timeoutsOf(settings) };
 }
 
 /** Says in which of its nodes and network `advisedCluster` departs from the live cluster. */

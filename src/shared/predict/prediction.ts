@@ -1,14 +1,13 @@
 import { z } from 'zod';
-import type { AdviceEnvironment, SpuriousRate } from './advice';
+import type { SpuriousRate } from './advice';
+import type { ClusterDescription } from './description';
 import type { Proportion } from '../basics/estimates';
 import { conditionsSchema } from '../experiment/conditions';
-import type { Environment } from '../experiment/environment';
 import { seedSchema } from '../experiment/fields';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
-import { MAX_NODES, nodeIdSchema, type NodeId } from '../basics/ids';
-import type { Distribution } from '../delays/distribution';
-import { liveSettingsSchema, type TimeoutRange } from '../cluster/settings';
+import { MAX_NODES, nodeIdSchema } from '../basics/ids';
+import { liveSettingsSchema } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 
 /** Number of leader crashes behind a predicted figure, unless they are too costly or the user asks for another. */
@@ -30,18 +29,9 @@ export const predictRequestSchema = z.strictObject({
 });
 export type PredictRequest = z.infer<typeof predictRequestSchema>;
 
-/** Simulation settings that are not part of `ClusterSettings`. Each defaults to the experiment's default. */
-export interface SimulatedSettings {
-  /** Defaults to `assumedWrite`. */
-  readonly persist?: Distribution | undefined;
-  readonly timerNoise?: Distribution | undefined;
-  readonly candidateTimeout?: TimeoutRange | undefined;
-  readonly leader?: NodeId | undefined;
-  readonly down?: readonly NodeId[] | undefined;
-  readonly timerQuantumMs?: number | undefined;
-  readonly timerPhase?: Environment['timerPhase'] | undefined;
-  /** Defaults to `ASSUMED_STALLS`. */
-  readonly stalls?: AdviceEnvironment['stalls'] | undefined;
+/** A `PredictRequest` with its defaults resolved. */
+export interface PredictQuestion extends Pick<PredictRequest, 'elections' | 'seed'> {
+  readonly cluster: ClusterDescription;
 }
 
 export const recommendRequestSchema = z.strictObject({

@@ -1,7 +1,28 @@
-import type { Conditions } from '../experiment/conditions';
+import { same } from '../basics/same';
+import { DEFAULT_CONDITIONS, type Conditions } from '../experiment/conditions';
+import { IDEAL } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { conditionsOfParticipants } from '../experiment/participants';
 import { nonDefaultConditions } from '../settings/describe';
+import type { ClusterDescription } from './description';
+
+/** The settings that the Raft core simulates, and the failover model does not. */
+export const CORE_ONLY = [
+  ...(['ownLatency', 'reaction', 'clockDriftPpm', 'lossBursts', 'extraEntries'] as const),
+  ...(['crashOffset', 'slowDisks', 'links', 'timeline'] as const),
+];
+export type CoreOnly = (typeof CORE_ONLY)[number];
+
+const DEFAULTS = { ...IDEAL, ...DEFAULT_CONDITIONS };
+
+export function hasCoreOnlySetting(cluster: ClusterDescription): boolean {
+  return CORE_ONLY.some((key) => !same(cluster[key], DEFAULTS[key]));
+}
+
+/** Lists the faults of single disks and links, as short phrases. */
+export function unequalParts({ nodes, slowDisks, links }: ClusterDescription): readonly string[] {
+  return nonDefaultConditions({ slowDisks, links }, nodes);
+}
 
 /**
  * Lists the conditions that a leader-crash prediction ignores, as short phrases. The model accounts for the participating

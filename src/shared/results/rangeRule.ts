@@ -1,7 +1,7 @@
 import { medianOf, p99Of } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
 import { withUsualJitter } from '../delays/jitter';
-import { scaledLinks, type LinkedServers } from '../delays/places';
+import { withLinkDelays, type LinkedServers } from '../delays/places';
 import { scaledDelay } from '../delays/scaledDelay';
 
 /**
@@ -103,9 +103,8 @@ const BAD_WRITE_MS = 10;
  * fast disk's writes also wait for a constant time that brings their median to 10 ms. Scaling them that far would turn
  * its rare writes of a few ms into seconds.
  */
-export function onBadDay(
-  usual: LinkedServers & { readonly persist: Distribution },
-): LinkedServers & { readonly persist: Distribution } {
+export function onBadDay<T extends LinkedServers & { readonly persist: Distribution }>(usual: T): T {
   const waitMs = Math.max(0, BAD_WRITE_MS - 2 * medianOf(usual.persist));
-  return { ...withUsualJitter(scaledLinks(usual, 2)), persist: scaledDelay(usual.persist, 2, waitMs) };
+  const slower = withLinkDelays(usual, (delay) => scaledDelay(delay, 2));
+  return { ...withUsualJitter(slower), persist: scaledDelay(usual.persist, 2, waitMs) };
 }

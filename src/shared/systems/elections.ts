@@ -1,6 +1,4 @@
-import { serverIds } from '../basics/ids';
-import { hasNodeTimeouts, rangeOfNode } from '../cluster/nodeTimeouts';
-import type { ClusterSettings, Timing } from '../cluster/settings';
+import type { Timing } from '../cluster/settings';
 
 /**
  * A system's election behaviour as data: how long servers wait, when they refuse votes, and when a leader steps down.
@@ -120,19 +118,6 @@ export function labElections(timing: Timing): ElectionRules {
   return candidateTimeout
     ? { ...rules, candidate: { kind: 'timer', ...candidateTimeout }, voter: wait }
     : rules;
-}
-
-/** The timing of a whole cluster of built-in nodes. */
-export type ClusterTiming = Timing & Pick<ClusterSettings, 'nodes' | 'nodeTimeouts'>;
-
-/** Like `labElections`, with any ranges per node. */
-export function clusterElections(timing: ClusterTiming): ElectionRules {
-  if (!hasNodeTimeouts(timing)) return labElections(timing);
-  const ofNodes = serverIds(timing.nodes).map((node) => {
-    const { minMs, maxMs } = rangeOfNode(timing, node);
-    return labElections({ ...timing, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs });
-  });
-  return { ...labElections(timing), ofNodes };
 }
 
 /** Returns the rules by which to judge the stability of members that differ: the shortest wait, the slowest heartbeat. */

@@ -1,4 +1,5 @@
 import type { Advice, AdviceRequest, Recommendation } from '../../shared/predict/advice';
+import { adviceQuestion } from '../../shared/predict/adviceEnvironment';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../shared/predict/tradeOff';
 import { LabError } from '../../shared/basics/errors';
@@ -39,8 +40,9 @@ export class Advisor {
 
   /** Computes only the recommended range. The worker caches its samples, which a later `advise` call reuses. */
   async range(request: AdviceRequest): Promise<Recommendation> {
-    if (this.#entry === null) return recommendRange(request);
-    return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.recommend(request)));
+    const question = adviceQuestion(request);
+    if (this.#entry === null) return recommendRange(question);
+    return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.recommend(question)));
   }
 
   async #ask<T>(entry: string, question: (thread: Thread) => Promise<T>): Promise<T> {

@@ -6,11 +6,13 @@ import {
   goalsInForce,
   mainCauseOf,
   timingAt,
+  withTimeouts,
   type Advice,
   type AdvicePoint,
   type AdviceRequest,
   type Alternative,
 } from '../../shared/predict/advice';
+import { adviceQuestion } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
@@ -28,12 +30,14 @@ import { assumptionsOf } from './words';
 /** Recommends a timeout range and heartbeat interval for the request's goals, with a verdict on each goal. */
 export function computeAdvice(request: AdviceRequest): Advice {
   const { environment, seed } = request;
+  const question = adviceQuestion(request);
   const goal = goalsInForce(request);
   const size = { ...USUAL_SAMPLE, seed };
-  const recommendation = recommendRange(request, size);
+  const recommendation = recommendRange(question, size);
   const { recommended, forSplitLimit, warnings, current } = recommendation;
   const why = [...recommendation.why, ...assumedCause(request, current)];
-  const { summary, downtimesMs = [] } = crashesIfAny(recommended, environment, size) ?? {};
+  const advised = withTimeouts(question.cluster, recommended);
+  const { summary, downtimesMs = [] } = crashesIfAny(advised, size) ?? {};
   const { trials: crashes = 0, capped = 0, splitVoteRate } = summary ?? {};
   const split = splitVoteRate?.successes ?? 0;
   const verified = verificationOf(goal, ascending(downtimesMs), { crashes, split, capped });
@@ -41,8 +45,8 @@ export function computeAdvice(request: AdviceRequest): Advice {
     ? FAILOVER_GOALS.filter((name) => goal[name] < Infinity && verified.verdicts[name] === 'fails')
     : [];
   const alternatives = otherGoals(goal).map(([instead, other]): Alternative => {
-    const point = chooseRange({ ...request, goal: other }).recommended;
-    return { instead, point: point.feasible ? withShownFigures(point, environment, size) : null };
+    const point = chooseRange({ ...question, goal: other }).recommended;
+    return { instead, point: point.feasible ? withShownFigures(point, advised, size) : null };
   });
   const feasible = recommended.feasible && refuted.length === 0;
   const timing = timingAt(recommended, environment);
@@ -69,7 +73,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
     why: feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],
     alternatives,
     verified,
-    caveats: rateCaveatsOf(recommended, environment),
+    caveats: rateCaveatsOf(advised),
     leaders: leadersAdvice(request, timing),
     assumptions: assumptionsOf(request),
   };

@@ -4,9 +4,15 @@ import { medianOf } from '../../shared/delays/delayTail';
 import { majorityLink, runningNodes, siteOf, type LinkedServers } from '../../shared/delays/places';
 import { siteLosses } from '../../shared/delays/siteLoss';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import type { AdviceRequest, FailoverFigures, LeaderOutlook } from '../../shared/predict/advice';
+import {
+  timeoutsOf,
+  type AdviceRequest,
+  type FailoverFigures,
+  type LeaderOutlook,
+} from '../../shared/predict/advice';
+import { describeAdvised } from '../../shared/predict/adviceEnvironment';
+import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { crashExperiment } from '../../lab/predict/crashExperiment';
-import type { FailoverEnvironment } from '../../lab/simulation/failoverDelays';
 import { simulateTrials } from '../../lab/simulation/simulateTrials';
 import { SummaryBuilder } from '../../lab/trial/summary';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -19,7 +25,7 @@ const AS_QUICK_MS = 1;
 
 const CRASHES_A_SITE = 2000;
 
-type Crash = Pick<FailoverEnvironment, 'leader' | 'down'>;
+export type Crash = Partial<Pick<ClusterDescription, 'leader' | 'down'>>;
 
 /**
  * Predicts commit latency and failover downtime with the leader at each site, best first, and what the loss of that
@@ -32,15 +38,12 @@ export function leadersAdvice(
   timing: Timing,
   afterCrashOf?: (crash: Crash) => FailoverFigures,
 ): readonly LeaderOutlook[] {
-  const { places, preVote, checkQuorum } = environment;
+  const { places, checkQuorum } = environment;
   if (!places) return [];
+  // With clients, a leader must last until its crash, which one far from its majority may not.
+  const cluster = withoutLoad(describeAdvised({ environment, current: timeoutsOf(timing) }));
   const experimentOf = (crash: Crash): Experiment =>
-    crashExperiment(
-      { ...timing, preVote, checkQuorum },
-      // With clients, a leader must last until its crash, which one far from its majority may not.
-      { ...environment, ...crash, clientLoadPerSecond: 0 },
-      { trials: CRASHES_A_SITE, seed },
-    );
+    crashExperiment({ ...cluster, ...crash }, { trials: CRASHES_A_SITE, seed });
   const failoverOf = afterCrashOf ?? ((crash: Crash) => afterCrash(experimentOf(crash)));
   // Another system's commits are simulated on the built-in nodes, but its quorum check differs from theirs.
   const commitsAt = (
@@ -51,7 +54,7 @@ export function leadersAdvice(
     afterCrashOf === undefined &&
     majorityMs(environment, leader, down) + medianOf(environment.persist) >= timing.electionTimeoutMinMs
       ? { commitMs: null, stepsDown: true }
-      : { commitMs: commitMsOf(experimentOf({ leader, down })) };
+      : { commitMs: commitMsOf(experimentOf({ leader, down: [...down] })) };
   const outlooks = siteLosses(environment).map(({ site, nodes, spareNodes }): LeaderOutlook => {
     const [leader = 1, ...others] = nodes;
     const failover = failoverOf({ leader });

@@ -1,12 +1,10 @@
 import { hash } from 'node:crypto';
 import { cached, LruCache } from '../../shared/basics/cache';
-import type { NodeId } from '../../shared/basics/ids';
 import { wilson } from '../../shared/basics/proportion';
 import {
   FAILOVER_GOALS,
   GOAL_NAMES,
   goalsInForce,
-  syncsPerDay,
   type AdviceGoal,
   type AdviceRequest,
   type GoalName,
@@ -15,16 +13,20 @@ import {
   type SpuriousRate,
   type Verification,
 } from '../../shared/predict/advice';
+import { describeAdvised } from '../../shared/predict/adviceEnvironment';
+import type { ClusterDescription } from '../../shared/predict/description';
 import { isWithin, type Concession, type Weakness } from '../../shared/predict/hardship';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
 import { systemHardships, type Hardships } from '../../lab/predict/hardships';
+import { failoverEnvironment } from '../../lab/predict/predictedCrashes';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/simulateFailovers';
 import { SpuriousModel } from '../../lab/predict/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
 import { timeoutOf } from './candidates';
 import { failoverRules, type MixedSettings } from './configuration/mixedSettings';
+import type { Crash } from './leaders';
 import { observedRange, withObservation, type ObservedRange } from './observation';
 import { verificationOf } from './verify';
 
@@ -41,9 +43,7 @@ const FEWEST_MISSES = 10;
 /** Factor by which a setting must exceed a limit to be rejected early. Closer ones are simulated in full. */
 const CLEAR_EXCESS = 1.25;
 
-interface Run {
-  readonly leader?: NodeId | undefined;
-  readonly down?: readonly NodeId[] | undefined;
+interface Run extends Crash {
   /** Whether to stop once a goal is clearly missed. */
   readonly screens?: boolean;
   readonly seed?: number;
@@ -56,6 +56,7 @@ const simulations = new LruCache<Readonly<FailoverCounts>>(100);
 /** Evaluates a system's settings against the goals in one environment, using the system's own election rules. */
 export class SystemJudge {
   readonly request: AdviceRequest;
+  readonly cluster: ClusterDescription;
   readonly goal: AdviceGoal;
   readonly observed: ObservedRange | null;
   /** Duration of a leader pause that a setting must survive, however rare the pause is; 0 for none. */
@@ -79,16 +80,17 @@ export class SystemJudge {
    */
   constructor(request: AdviceRequest, present: SystemSetting, concession: Concession = 'nothing') {
     const { environment, evidence, pauseMs = 0 } = request;
-    const syncs = { perDay: syncsPerDay(environment), duration: environment.persist };
+    const cluster = { ...describeAdvised(request), synchronisedHeartbeat: false };
     this.request = request;
+    this.cluster = cluster;
     this.pauseMs = pauseMs;
     this.goal = goalsInForce(request);
     this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
     this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
     this.#presentTimeoutMs = timeoutOf(present);
-    this.#spurious = new SpuriousModel({ ...environment, syncs });
-    this.#hardships = systemHardships(environment);
-    this.#lossyHardships = environment.loss > 0 ? systemHardships(environment, environment.loss) : null;
+    this.#spurious = new SpuriousModel(cluster);
+    this.#hardships = systemHardships(cluster);
+    this.#lossyHardships = environment.loss > 0 ? systemHardships(cluster, environment.loss) : null;
     this.#concession = concession;
     this.#environmentKey = hash(
       'sha256',
@@ -202,7 +204,13 @@ export class SystemJudge {
   }
 
   #simulate(rules: ElectionRules, run: Run): FailoverCounts {
-    const { leader, down, screens = false, seed = FIXED_SEED, crashes: mostCrashes = this.#crashes } = run;
+    const {
+      leader,
+      down = [],
+      screens = false,
+      seed = FIXED_SEED,
+      crashes: mostCrashes = this.#crashes,
+    } = run;
     const { p99DowntimeMs, splitVotes } = this.goal;
     let slow = 0;
     const isDone: Parameters<typeof simulateFailovers>[3] = ({ crashes, split, capped }, last) => {
@@ -213,7 +221,7 @@ export class SystemJudge {
     const limits = screens ? [p99DowntimeMs, splitVotes] : [Infinity, Infinity];
     const key = JSON.stringify([this.#environmentKey, rules, leader, down, seed, mostCrashes, limits]);
     return cached(simulations, key, () =>
-      simulateFailovers(rules, { ...this.request.environment, leader, down }, seed, isDone),
+      simulateFailovers(rules, failoverEnvironment({ ...this.cluster, leader, down }), seed, isDone),
     );
   }
 

@@ -1,6 +1,7 @@
 import { multiplesOf, niceStep } from '../../shared/basics/histogram';
 import { MAX_TIMEOUT_MS, timingSchema } from '../../shared/cluster/settings';
 import { goalsInForce, type Advice, type AdviceGoal, type AdvicePoint } from '../../shared/predict/advice';
+import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { settingInWords } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
 import type { Weakness } from '../../shared/predict/hardship';
@@ -52,7 +53,7 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
 }
 
 export function rangeTradeOff({ request, current, recommended }: Advice): TradeOff {
-  const search = new RangeSearch(rangeModel(request.environment), goalsInForce(request), current);
+  const search = new RangeSearch(rangeModel(describeAdvised(request)), goalsInForce(request), current);
   const pointOf = (point: AdvicePoint): TradePoint => ({
     ...point,
     timeoutMs: point.minMs,

@@ -2,7 +2,7 @@ import { capitalised, count, duration, percent, percentTick, perDay } from '../.
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { longerThan } from '../../shared/delays/delayTail';
 import { siteLossWarning } from '../../shared/delays/siteLoss';
-import { syncsPerDay } from '../../shared/predict/advice';
+import { writesPerDay } from '../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { sourceOf } from '../../shared/predict/evidence';
@@ -92,10 +92,9 @@ function episode({ judge: { request }, advised }: Finding): string | null {
 }
 
 function slowSyncsPerDay({ judge, present, advised }: Finding): number {
-  const { environment } = judge.request;
   return (
-    syncsPerDay(environment) *
-    longerThan(Math.min(timeoutOf(present.setting), timeoutOf(advised.setting)), environment.persist)
+    writesPerDay(judge.cluster) *
+    longerThan(Math.min(timeoutOf(present.setting), timeoutOf(advised.setting)), judge.cluster.persist)
   );
 }
 
@@ -167,11 +166,11 @@ function extrapolation({ judge, advised, present }: Finding): string | null {
 
 function thinEvidence(finding: Finding): string | null {
   const { judge, advised } = finding;
-  const { evidence, environment } = judge.request;
+  const { evidence } = judge.request;
   if (isProven(finding) || !judge.isStable(advised.setting)) return null;
   const usesDisk = advised.setting.elections.diskStallsLeader === true;
   if (usesDisk && evidence?.syncs !== undefined) {
-    const days = evidence.syncs / syncsPerDay(environment);
+    const days = evidence.syncs / writesPerDay(judge.cluster);
     if (poissonInterval(0).high / days <= judge.goal.spuriousPerDay) return null;
     return `The ${count(evidence.syncs)} measured syncs cover about ${duration(Math.max(1000, days * MS_PER_DAY), 'coarse')} at this write rate. They say nothing about rarer, longer ones.`;
   }

@@ -1,9 +1,5 @@
-import {
-  DEFAULT_TIMEOUTS,
-  dependsOnWrites,
-  writeRateOf,
-  type AdviceRequest,
-} from '../../shared/predict/advice';
+import { DEFAULT_TIMEOUTS, type AdviceRequest } from '../../shared/predict/advice';
+import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
@@ -38,7 +34,7 @@ function failureInWords(noticesCrash = false, clientLoadPerSecond = 0): string {
 }
 
 function writeRateAssumption({ environment, evidence }: AdviceRequest, hasEffect: boolean): string {
-  return `Write rate: ${threeDigits(writeRateOf(environment))} syncs per second (${sourceOf(evidence, 'writeRate')})${hasEffect ? '' : ', which has no effect on the figures'}.`;
+  return `Write rate: ${threeDigits(describeAdvised({ environment }).writesPerSecond)} syncs per second (${sourceOf(evidence, 'writeRate')})${hasEffect ? '' : ', which has no effect on the figures'}.`;
 }
 
 export function systemAssumptions(
@@ -66,7 +62,7 @@ export function assumptionsOf(request: AdviceRequest): readonly string[] {
     `Current range: ${rangeInWords(current)} (${sourceOf(evidence, 'range')}). Current heartbeat interval: ${current.heartbeatMs} ms (${sourceOf(evidence, 'heartbeat')}).`,
     ...inputsOf(request),
     INDEPENDENT,
-    writeRateAssumption(request, dependsOnWrites(request.environment)),
+    writeRateAssumption(request, describeAdvised(request).checkQuorum),
     'A follower’s replies wait for its earlier writes, but heartbeats do not wait for the leader’s. If they do in your implementation, enter slow syncs as stalls.',
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { StallLog } from '../../../src/lab/cluster/stallLog';
 import { measuredStallsPerDay } from '../../../src/lab/predict/expectedSpurious';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { seededRandom } from '../../../src/node/random';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import type { Fact } from '../../../src/shared/cluster/facts';
@@ -108,7 +109,7 @@ describe('the elections that are calculated from stalls of 50 ms every 2 s', () 
       electionTimeoutMaxMs: 2 * minMs,
       heartbeatMs,
     };
-    return measuredStallsPerDay(settings, measured(measuredAtMs)) / (MS_PER_DAY / 2000);
+    return measuredStallsPerDay(describeCluster(settings), measured(measuredAtMs)) / (MS_PER_DAY / 2000);
   };
 
   it.each([

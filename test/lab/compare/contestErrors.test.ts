@@ -2,13 +2,13 @@
 import { expect, it } from 'vitest';
 import { RangeContest } from '../../../src/lab/compare/rangeContest';
 import { risksIn } from '../../../src/lab/predict/forecast';
-import { failoverEnvironment, rulesIn } from '../../../src/lab/predict/predictedCrashes';
+import { failoverEnvironment } from '../../../src/lab/predict/predictedCrashes';
 import { Failovers } from '../../../src/lab/simulation/failover';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { timeoutsOf } from '../../../src/shared/predict/advice';
-import { clusterEnvironment } from '../../../src/shared/predict/adviceInputs';
+import { describeCluster } from '../../../src/shared/predict/description';
+import { electionRules } from '../../../src/lab/predict/electionRules';
 import { trialWith } from '../trial/trials';
 
 /** `RAFT_LAB_SEEDS=1000` gives the figures of docs/measurements.md. */
@@ -20,9 +20,8 @@ const BATCH = 5;
 function rangeOf(settings) {
   const cluster = { ...FIRST_SETTINGS, ...settings };
   const experiment = experimentSchema.parse({ cluster, fast: true });
-  const environment = clusterEnvironment(cluster);
-  const crashes = (seed) =>
-    new Failovers(rulesIn(timeoutsOf(cluster), environment), failoverEnvironment(environment), seed);
+  const described = describeCluster(cluster);
+  const crashes = (seed) => new Failovers(electionRules(described), failoverEnvironment(described), seed);
   return { experiment, risks: risksIn(experiment), crashes };
 }
 

@@ -5,12 +5,13 @@ import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { usualSettings } from '../../../src/shared/systems/measured';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { trialWith } from '../trial/trials';
 
 function contestant(settings, fast = true) {
   const cluster = { ...FIRST_SETTINGS, ...settings };
   const experiment = experimentSchema.parse({ cluster, ...(fast && { fast }) });
-  return { experiment, risks: stabilityOf(cluster), trials: new SummaryBuilder() };
+  return { experiment, risks: stabilityOf(describeCluster(cluster)), trials: new SummaryBuilder() };
 }
 
 /** Feeds both ranges a trial at a time, and returns the number of trials per range at the decision, or null. */
@@ -136,5 +137,5 @@ it.each([
     { survivesPauseMs: 400, risk: 'unproven' },
   ],
 ])('the stability of cluster %# follows its own election rules', (cluster, expected) => {
-  expect(stabilityOf(cluster)).toMatchObject(expected);
+  expect(stabilityOf(describeCluster(cluster))).toMatchObject(expected);
 });

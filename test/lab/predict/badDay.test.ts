@@ -9,9 +9,10 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { delayQuantile } from '../../../src/shared/delays/delayTail';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { deposesLeaders, timeoutsOf } from '../../../src/shared/predict/advice';
-import { clusterEnvironment, clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { deposesLeaders } from '../../../src/shared/predict/advice';
+import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { onBadDay } from '../../../src/shared/results/rangeRule';
+import { describeCluster } from '../../../src/shared/predict/description';
 
 const SMALL = { elections: 500, seed: 1 };
 
@@ -26,12 +27,12 @@ function clusterOf(latency, minMs, maxMs, { writeMs = 1, ...more } = {}) {
     checkQuorum: true,
     ...more,
   };
-  const idle = { writesPerSecond: 0 };
-  const environment = {
-    ...clusterEnvironment(settings, { persist: { kind: 'fixed', ms: writeMs } }),
-    ...idle,
-  };
-  return { settings, environment, badDay: badDayOf(timeoutsOf(settings), environment, SMALL) };
+  const environment = describeCluster({
+    ...settings,
+    persist: { kind: 'fixed', ms: writeMs },
+    writesPerSecond: 0,
+  });
+  return { settings, environment, badDay: badDayOf(environment, SMALL) };
 }
 
 /** Counts the spurious elections that the Raft core has on a bad day. Each trial starts with a new leader. */
@@ -100,7 +101,10 @@ it.each([
   'at a latency of %s, the recommended range keeps its leader on a bad day, unlike %i–%i ms',
   (latency, fromMs, toMs, gravest) => {
     const before = clusterOf(latency, fromMs, toMs);
-    const { recommended, badDay, trade } = recommendRange(clusterQuestion(before.settings, null), SMALL);
+    const { recommended, badDay, trade } = recommendRange(
+      clusterQuestion(describeCluster(before.settings), null),
+      SMALL,
+    );
     const { minMs, maxMs, heartbeatMs } = recommended;
     expect(trade).toContain(`: keeps a stable leader even ${gravest}, for a median`);
     expect(badDayInWords(before.settings, before.badDay)).toContain('deposes healthy leaders');

@@ -6,6 +6,8 @@ import { predictedCrashes } from '../../../src/lab/predict/predictedCrashes';
 import { chooseRange } from '../../../src/lab/predict/recommendRange';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { describeCluster } from '../../../src/shared/predict/description';
+import { withTimeouts } from '../../../src/shared/predict/advice';
 
 /** The judge has other random numbers than the rule. */
 const JUDGE = { elections: 20_000, seed: 7 };
@@ -14,11 +16,11 @@ function questionOf({ nodes, minMs, maxMs, heartbeatMs, latencyMs, writeMs, guar
   const timing = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs };
   const latency = { kind: 'fixed', ms: latencyMs } as const;
   const settings = { ...DEFAULT_SETTINGS, ...timing, nodes, latency, preVote: guarded, checkQuorum: guarded };
-  return clusterQuestion(settings, null, { persist: { kind: 'fixed', ms: writeMs } });
+  return clusterQuestion(describeCluster({ ...settings, persist: { kind: 'fixed', ms: writeMs } }), null);
 }
 
-function slowestMeanMs(timeouts, environment): number {
-  const { downtimesMs } = predictedCrashes(timeouts, environment, JUDGE);
+function slowestMeanMs(timeouts, cluster): number {
+  const { downtimesMs } = predictedCrashes(withTimeouts(cluster, timeouts), JUDGE);
   return mean(downtimesMs.slice(Math.floor(0.95 * downtimesMs.length)));
 }
 
@@ -28,7 +30,7 @@ function slowdownOf(cluster): number | null {
   const { current, recommended } = chooseRange(question);
   const lowersP99 = recommended.outlook.p99DowntimeMs! <= 0.9 * current.outlook.p99DowntimeMs!;
   if (!current.feasible || recommended === current || lowersP99) return null;
-  return slowestMeanMs(recommended, question.environment) / slowestMeanMs(current, question.environment);
+  return slowestMeanMs(recommended, question.cluster) / slowestMeanMs(current, question.cluster);
 }
 
 const clusters = fc

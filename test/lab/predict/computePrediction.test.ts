@@ -4,14 +4,14 @@ import { describe, expect, it } from 'vitest';
 import { predict } from '../../../src/lab/predict/predict';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import type { PredictRequest } from '../../../src/shared/predict/prediction';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { usualSettings } from '../../../src/shared/systems/measured';
+import { describeCluster } from '../../../src/shared/predict/description';
+import { serverIds } from '../../../src/shared/basics/ids';
 
 const NO_HURRY = Infinity;
 
-function requestFor(settings: Partial<ClusterSettings> = {}, elections = 500): PredictRequest {
-  return { settings: { ...DEFAULT_SETTINGS, ...settings }, elections, seed: 1 };
+function requestFor(settings = {}, elections = 500) {
+  return { cluster: describeCluster({ ...DEFAULT_SETTINGS, ...settings }), elections, seed: 1 };
 }
 
 function runningWith(latencyMs: number, measured: Partial<RunningCluster['measured']>): RunningCluster {
@@ -108,7 +108,7 @@ describe('client load', () => {
 });
 
 describe.each([undefined, 'etcd'] as const)('batches of elections (system: %s)', (system) => {
-  const request = { ...requestFor({ ...latency15, heartbeatMs: 15, clientLoadPerSecond: 20 }, 200), system };
+  const request = requestFor({ ...latency15, heartbeatMs: 15, clientLoadPerSecond: 20, system }, 200);
 
   it('are independent for consecutive seeds: none repeats an election, and they vary as by chance', () => {
     const batches = Array.from(
@@ -206,7 +206,11 @@ describe('a prediction with a running cluster’s measured delays', () => {
 
 describe('a cluster with absent nodes', () => {
   const without = (absent: number, elections = 5000) =>
-    computePrediction(requestFor(latency15, elections), { ...runningWith(15, {}), absent }, NO_HURRY);
+    computePrediction(
+      requestFor({ ...latency15, down: serverIds(absent) }, elections),
+      runningWith(15, {}),
+      NO_HURRY,
+    );
 
   it('is predicted for the remaining voters, in theory and in simulation', () => {
     const { theory, simulated, assumptions } = without(1);
@@ -221,32 +225,6 @@ describe('a cluster with absent nodes', () => {
     expect([theory.splitProbability, simulated]).toEqual([null, null]);
     expect(assumptions.at(-1)).toContain('needs 4 running nodes of 5');
   });
-
-  it('affects only predictions for the same number of nodes', () => {
-    const running = { ...runningWith(15, {}), absent: 1, leftOut: ['C 50–60 ms'] };
-    const assumed = (nodes: number) =>
-      computePrediction(requestFor({ nodes }, 0), running).assumptions.join();
-    expect(assumed(5)).toContain('identical servers and links, although C 50–60 ms');
-    expect(assumed(7)).toBe(
-      computePrediction(requestFor({ nodes: 7 }, 0), runningWith(15, {})).assumptions.join(),
-    );
-  });
-
-  it.each([undefined, 'etcd'] as const)(
-    'does not affect the spurious elections of another size (%s)',
-    (system) => {
-      const healthy = runningWith(15, { roundTripMs: 30.4, roundTripP99Ms: 32 });
-      const settings = system === undefined ? DEFAULT_SETTINGS : usualSettings(system);
-      const spurious = (nodes: number, state: Partial<RunningCluster>) =>
-        computePrediction({ ...requestFor({ ...settings, nodes }, 0), system }, { ...healthy, ...state })
-          .spurious;
-      const leftOut = ['C 50–60 ms'];
-      expect(spurious(5, { leftOut }).rate).toBeNull();
-      expect(spurious(7, {}).rate).not.toBeNull();
-      expect(spurious(7, { leftOut })).toEqual(spurious(7, {}));
-      expect(spurious(7, { absent: 1 })).toEqual(spurious(7, {}));
-    },
-  );
 });
 
 it('predict returns a result directly when the lab runs from source', async () => {

@@ -5,17 +5,18 @@ import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
+import { ASSUMED_WRITE } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { labElections } from '../../../src/shared/systems/elections';
+import { describeCluster } from '../../../src/shared/predict/description';
+import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
+import { serverIds } from '../../../src/shared/basics/ids';
 
-const settingsWith = (further: Partial<ClusterSettings>): ClusterSettings => ({
-  ...DEFAULT_SETTINGS,
-  ...further,
-});
+const clusterWith = (further) => describeCluster({ ...DEFAULT_SETTINGS, ...further });
 const rateOf = (further: Partial<ClusterSettings>, running: RunningCluster | null = null) =>
-  expectedSpurious(settingsWith(further), running).rate!;
+  expectedSpurious(clusterWith(further), running).rate!;
 const running = (roundTripP99Ms: number | null): RunningCluster => ({
   settings: DEFAULT_SETTINGS,
   measured: { roundTripMs: 0.4, roundTripP99Ms, persistMs: null },
@@ -24,7 +25,9 @@ const running = (roundTripP99Ms: number | null): RunningCluster => ({
 describe('expected spurious elections', () => {
   it('match the advisor’s calculation for the same links and its default stalls', () => {
     const latency = { kind: 'lognormal', medianMs: 20, sigma: 1 } as const;
-    const model = new SpuriousModel({ nodes: 5, latency, loss: 0.02, stalls: ASSUMED_STALLS });
+    const options = { persist: ASSUMED_WRITE, stalls: ASSUMED_STALLS, preVote: false, checkQuorum: false };
+    const environment = { nodes: 5, latency, loss: 0.02, ...options };
+    const model = new SpuriousModel(describeAdvised({ environment }));
     expect(rateOf({ latency, loss: 0.02 })).toEqual(model.rate(labElections(DEFAULT_SETTINGS)));
   });
 
@@ -52,19 +55,19 @@ describe('expected spurious elections', () => {
   });
 
   it('are unknown, with a reason, until the running cluster has measured heartbeat lateness', () => {
-    expect(expectedSpurious(DEFAULT_SETTINGS, running(null))).toMatchObject({
+    expect(expectedSpurious(clusterWith({}), running(null))).toMatchObject({
       rate: null,
       basis: [expect.stringContaining('Too few heartbeats have been answered')],
     });
-    expect(expectedSpurious(settingsWith({ loss: 1 }), null)).toMatchObject({
+    expect(expectedSpurious(clusterWith({ loss: 1 }), null)).toMatchObject({
       rate: null,
       basis: [expect.stringContaining('every message is lost')],
     });
   });
 
   it('count only the servers that are running, unless those are no majority', () => {
-    const lossy = settingsWith({ loss: 0.1 });
-    const withAbsent = (absent: number) => expectedSpurious(lossy, { ...running(2), absent });
+    const withAbsent = (absent: number) =>
+      expectedSpurious(clusterWith({ loss: 0.1, down: serverIds(absent) }), running(2));
     expect(withAbsent(1).rate!.network / withAbsent(0).rate!.network).toBeCloseTo(3 / 4);
     expect(withAbsent(1).basis.join(' ')).not.toContain('all servers are running');
     expect(withAbsent(3).basis.join(' ')).toContain('This assumes that all servers are running.');
@@ -84,10 +87,8 @@ describe('expected spurious elections', () => {
 
     it('are frequent if the majority needs that node, or that node is preferred', () => {
       const needed = expectedSpurious(
-        settingsWith({ places: parsePlaces(FIVE), preVote: true, checkQuorum: true }),
+        clusterWith({ places: parsePlaces(FIVE), preVote: true, checkQuorum: true, down: [1, 2] }),
         null,
-        undefined,
-        { down: [1, 2] },
       );
       expect(needed.rate!.network).toBeGreaterThan(1440);
       const nodeTimeouts = [{ node: 5, range: { minMs: 150, maxMs: 160 } }];
@@ -96,15 +97,15 @@ describe('expected spurious elections', () => {
   });
 
   it('are unknown if links differ, as a constantly slow link would look like late heartbeats', () => {
-    const leftOut = ['A→B delay 40 ms'];
-    expect(expectedSpurious(DEFAULT_SETTINGS, { ...running(2), leftOut })).toEqual({
+    const links = [{ from: 1, to: 2, cut: false, delay: parseDistribution('40') }];
+    expect(expectedSpurious(clusterWith({ links }), running(2))).toEqual({
       rate: null,
       basis: ['Known only when all nodes and links are identical. Here: A→B delay 40 ms.'],
     });
   });
 
   it('include the stalls that the running cluster measured, and say so', () => {
-    const settings = settingsWith({ electionTimeoutMinMs: 40, electionTimeoutMaxMs: 80, heartbeatMs: 20 });
+    const settings = clusterWith({ electionTimeoutMinMs: 40, electionTimeoutMaxMs: 80, heartbeatMs: 20 });
     const stalls = { observedMs: 60_000, lateHeartbeats: [{ lateMs: 100, intervalMs: 20, count: 3 }] };
     const calm = running(2);
     const assumed = expectedSpurious(settings, calm);
@@ -126,7 +127,7 @@ describe('the expected spurious elections of an experiment', () => {
   const perDayOf = (input: object) => expectedSpuriousPerDay(experimentSchema.parse(input));
 
   it('include the delays that its machine adds to the links', () => {
-    const cluster = settingsWith({ electionTimeoutMinMs: 80 });
+    const cluster = { ...DEFAULT_SETTINGS, electionTimeoutMinMs: 80 };
     const ownLatency = { kind: 'exponential', meanMs: 5 };
     const calm = perDayOf({ engine: 'simulation', cluster });
     expect(perDayOf({ engine: 'simulation', cluster, environment: { ownLatency } })).toBeGreaterThan(calm!);

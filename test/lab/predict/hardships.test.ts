@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { preferLeaders } from '../../../src/lab/predict/preferLeaders';
 import { chooseRange, recommendRange } from '../../../src/lab/predict/recommendRange';
 import { stabilityIn, stabilityOf } from '../../../src/lab/predict/stability';
-import { settingsOf } from '../../../src/shared/experiment/liveSettings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { describeExperiment } from '../../../src/shared/predict/description';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
 import { useSmallSamples } from '../../tools/advisor/smallSamples';
 
@@ -13,7 +13,7 @@ const SITES = '--places us-east+london+singapore --nodes 5';
 const REGIONS = `${SITES} --latency 0.3 ${GUARDED}`;
 const SMALL = { elections: 1000, seed: 1 };
 
-const clusterOf = (flags) => settingsOf(experimentIn(flags));
+const clusterOf = (flags) => describeExperiment(experimentIn(flags));
 function recommendation(flags, p99DowntimeMs?) {
   const question = clusterQuestion(clusterOf(flags), null);
   const goals = p99DowntimeMs && {
@@ -67,10 +67,7 @@ describe('three regions', () => {
 describe('one node down', () => {
   const LOSSY = `--loss 0.1% --persist 1 ${GUARDED}`;
   const paceFor = (flags) => {
-    const { persist } = experimentIn(flags).environment;
-    const { minMs, heartbeatMs } = chooseRange(
-      clusterQuestion(clusterOf(flags), null, { persist }),
-    ).recommended;
+    const { minMs, heartbeatMs } = chooseRange(clusterQuestion(clusterOf(flags), null)).recommended;
     return [minMs, heartbeatMs];
   };
 

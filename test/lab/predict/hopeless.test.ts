@@ -4,11 +4,10 @@ import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { VirtualCluster } from '../../../src/lab/simulation/virtualCluster';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
-import { timeoutsOf } from '../../../src/shared/predict/advice';
-import { clusterEnvironment } from '../../../src/shared/predict/adviceInputs';
+import { describeCluster } from '../../../src/shared/predict/description';
 
 const predict = (change, elections = 20_000) =>
-  computePrediction({ settings: { ...FIRST_SETTINGS, ...change }, elections, seed: 1 }, null);
+  computePrediction({ cluster: describeCluster({ ...FIRST_SETTINGS, ...change }), elections, seed: 1 }, null);
 
 /** Counts the Raft core's steps. A spy would keep every call. */
 function countSteps() {
@@ -54,5 +53,5 @@ it('a light load changes little when 60 heartbeats are in flight', () => {
 
 it('a range whose votes never arrive in time is not shown with few split votes', () => {
   const settings = { ...FIRST_SETTINGS, latency: { kind: 'fixed', ms: 60_000 } };
-  expect(shownFigures(timeoutsOf(settings), clusterEnvironment(settings)).splitVotes).toBe(1);
+  expect(shownFigures(describeCluster(settings)).splitVotes).toBe(1);
 });

@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { heartbeatDelay, machineModel, type RunningCluster } from '../../../src/lab/predict/machineModel';
 import { medianOf, p99Of } from '../../../src/shared/delays/delayTail';
 import { NO_DELAY } from '../../../src/shared/delays/distribution';
-import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
+import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
+import { describeCluster } from '../../../src/shared/predict/description';
 
-function settingsWith(latencyMs: number, further: Partial<ClusterSettings> = {}): ClusterSettings {
-  return { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: latencyMs }, ...further };
+function settingsWith(latencyMs: number, further = {}) {
+  return describeCluster({ ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: latencyMs }, ...further });
 }
 
 function measured(latencyMs: number, delays: Partial<RunningCluster['measured']>): RunningCluster {
@@ -18,7 +19,7 @@ const empirical = (...samplesMs: number[]) => ({ kind: 'empirical', samplesMs })
 describe('the machine model', () => {
   it('adds no delay without a running cluster or measurements', () => {
     const nothing = { ownLatency: NO_DELAY, reaction: NO_DELAY, persist: NO_DELAY };
-    expect(machineModel(settingsWith(5), null)).toEqual(nothing);
+    expect(machineModel(settingsWith(5), null)).toEqual({ ...nothing, persist: fixed(1) });
     expect(machineModel(settingsWith(5), measured(5, {}))).toEqual(nothing);
   });
 
@@ -54,16 +55,16 @@ describe('the machine model', () => {
 
   it('uses the requested write time, else the measured one, and none without a disk', () => {
     const running = measured(0, { persistMs: 2, persistSpreadMs: [1, 2, 3] });
-    const asked = { persist: { kind: 'fixed', ms: 9 }, lossBursts: null, extraEntries: [] } as const;
     const memory = settingsWith(0, { durability: 'memory' });
     expect(machineModel(settingsWith(0), running).persist).toEqual(empirical(1, 2, 3));
     expect(machineModel(settingsWith(0), measured(0, { persistMs: 2 })).persist).toEqual(fixed(2));
     const once = measured(0, { persistMs: 2, persistSpreadMs: [3] });
     expect(machineModel(settingsWith(0), once).persist).toEqual(empirical(3));
     expect(machineModel(memory, running).persist).toEqual(NO_DELAY);
-    expect(machineModel(memory, { ...running, environment: { ...asked, extraEntries: [] } }).persist).toEqual(
-      fixed(9),
-    );
+    for (const durability of ['memory', 'fsync'])
+      expect(machineModel(settingsWith(0, { durability, persist: fixed(9) }), running).persist).toEqual(
+        fixed(9),
+      );
   });
 });
 

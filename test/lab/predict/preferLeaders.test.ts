@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { preferLeaders } from '../../../src/lab/predict/preferLeaders';
+import { settingsPreferring } from '../../../src/lab/predict/preferLeaders';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { withheldVotes } from '../../../src/shared/cluster/withheldVotes';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -30,7 +30,7 @@ describe.each(['--load 2', '--pre-vote', '--check-quorum', '--pre-vote --check-q
       ['--places us-east+london+india', [3]],
       ['--nodes 5 --places us-east+london+singapore --latency 0.5', [1, 4]],
     ])('at %s, nodes %j win at least 97 in 100 elections', (flags, preferred) => {
-      const settings = preferLeaders(clusterIn(`${flags} ${options}`), preferred);
+      const settings = settingsPreferring(clusterIn(`${flags} ${options}`), preferred);
       expect(withheldVotes(settings)).toBeNull();
       expect(shareOnCore(settings, preferred)).toBeGreaterThanOrEqual(0.97);
     });
@@ -39,13 +39,13 @@ describe.each(['--load 2', '--pre-vote', '--check-quorum', '--pre-vote --check-q
 
 it('preferring no node takes a preference back', () => {
   const recommended = clusterIn('--latency 15 --election-timeout 150-500');
-  expect(preferLeaders(preferLeaders(recommended, [2]), [])).toEqual(recommended);
+  expect(settingsPreferring(settingsPreferring(recommended, [2]), [])).toEqual(recommended);
 });
 
 it.each(['--nodes 1', '--nodes 2', '--loss 1', '--election-timeout 50000-60000'])(
   'a cluster with %s still gets legal ranges',
   (flags) => {
-    const settings = preferLeaders(clusterIn(`${flags} --check-quorum`), [1]);
+    const settings = settingsPreferring(clusterIn(`${flags} --check-quorum`), [1]);
     expect(
       experimentSchema.safeParse({ kind: 'steady', ...asExperimentFields(settings) }).error,
     ).toBeUndefined();

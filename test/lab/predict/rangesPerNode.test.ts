@@ -6,6 +6,7 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { settingsOf } from '../../../src/shared/experiment/liveSettings';
 import { winnersOf } from '../../../src/shared/results/wins';
+import { describeExperiment, describeCluster } from '../../../src/shared/predict/description';
 import { experimentIn } from '../../main/cli/raftLab';
 
 const TRIALS = 6000;
@@ -23,12 +24,7 @@ describe('the failover model', () => {
       Array.from(simulateTrials({ experiment }), ({ trial }) => trial),
       null,
     );
-    const request = {
-      ...experiment.environment,
-      settings: settingsOf(experiment),
-      elections: 20_000,
-      seed: 1,
-    };
+    const request = { cluster: describeExperiment(experiment), elections: 20_000, seed: 1 };
     const model = computePrediction(request, null, Infinity).simulated.summary;
     const rate = model.splitVoteRate.value;
     expect(Math.abs(core.splitVoteRate.value - rate)).toBeLessThan(4 * Math.sqrt(rate / TRIALS));
@@ -44,5 +40,9 @@ it('a cluster with ranges per node survives the pause of its shortest range', ()
   const settings = settingsOf(
     experimentIn('--election-timeout 600-900 --heartbeat 50 --node-timeout D=200-300'),
   );
-  expect(stabilityOf(settings)).toEqual({ survivesPauseMs: 150, risk: null, isFragile: false });
+  expect(stabilityOf(describeCluster(settings))).toEqual({
+    survivesPauseMs: 150,
+    risk: null,
+    isFragile: false,
+  });
 });

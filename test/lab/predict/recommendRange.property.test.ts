@@ -4,9 +4,10 @@ import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
-import { timingAt } from '../../../src/shared/predict/advice';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { crashExperiment } from '../../../src/lab/predict/crashExperiment';
+import { describeCluster } from '../../../src/shared/predict/description';
+import { withTimeouts } from '../../../src/shared/predict/advice';
 
 /** The brute force uses the Raft core and other seeds, so it shares neither simulator nor random numbers with the rule. */
 const TRIALS = 5000;
@@ -38,11 +39,11 @@ it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i] as const))(
   'no sweep from twice the minimum beats the range for %i nodes at %i ms with a loss of %f and PreVote %s',
   (nodes, ms, loss, preVote, seed) => {
     const settings = { ...DEFAULT_SETTINGS, nodes, latency: { kind: 'fixed', ms } as const, loss, preVote };
-    const question = clusterQuestion(settings, null);
+    const question = clusterQuestion(describeCluster(settings), null);
     const { minMs, maxMs, heartbeatMs, feasible } = recommendRange(question, SHOWN).recommended;
     const crash = (factor) => {
-      const timing = timingAt({ minMs, maxMs: minMs + factor * (maxMs - minMs), heartbeatMs }, settings);
-      const experiment = crashExperiment(timing, question.environment, { trials: TRIALS, seed });
+      const timeouts = { minMs, maxMs: minMs + factor * (maxMs - minMs), heartbeatMs };
+      const experiment = crashExperiment(withTimeouts(question.cluster, timeouts), { trials: TRIALS, seed });
       const { downtimeMs, splitVoteRate } = summarise(
         Array.from(simulateTrials({ experiment }), ({ trial }) => trial),
         null,
@@ -59,8 +60,7 @@ it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i] as const))(
     ).toEqual([]);
     const better = others.filter(({ p99Ms, splits }) => p99Ms < chosen.p99Ms && splits <= chosen.splits / 2);
     expect(chosen.splits < COUNTABLE ? [] : better, JSON.stringify(chosen)).toEqual([]);
-    expect(recommendRange({ ...question, current: { minMs, maxMs, heartbeatMs } }, SHOWN).trade).toMatch(
-      /^Keep /,
-    );
+    const advised = withTimeouts(question.cluster, { minMs, maxMs, heartbeatMs });
+    expect(recommendRange({ ...question, cluster: advised }, SHOWN).trade).toMatch(/^Keep /);
   },
 );

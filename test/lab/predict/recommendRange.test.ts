@@ -8,12 +8,14 @@ import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentIn } from '../../main/cli/raftLab';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import {
+  withTimeouts,
   ASSUMED_STALLS,
   DEFAULT_GOAL,
   FAILOVER_GOALS,
   type AdviceGoal,
 } from '../../../src/shared/predict/advice';
-import { clusterEnvironment, clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { describeCluster } from '../../../src/shared/predict/description';
 
 function questionOf(
   { latencyMs = 15, ...settings }: Partial<ClusterSettings> & { latencyMs?: number } = {},
@@ -21,9 +23,13 @@ function questionOf(
   given = {},
 ) {
   const question = clusterQuestion(
-    { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: latencyMs }, ...settings },
+    describeCluster({
+      ...DEFAULT_SETTINGS,
+      latency: { kind: 'fixed', ms: latencyMs },
+      ...settings,
+      ...given,
+    }),
     null,
-    given,
   );
   return {
     ...question,
@@ -182,7 +188,7 @@ it.each([
   const persist = (writeMs) => ({ persist: { kind: 'fixed', ms: writeMs } });
   const { recommended, badDay } = ask({}, {}, persist(ms));
   const slower = { ...DEFAULT_SETTINGS, latency: { kind: 'uniform', minMs: 24, maxMs: 36 } } as const;
-  const figures = shownFigures(recommended, clusterEnvironment(slower, persist(badMs) as never), {
+  const figures = shownFigures(withTimeouts(describeCluster({ ...slower, ...persist(badMs) }), recommended), {
     elections: 6000,
     seed: 1,
   });
@@ -217,8 +223,11 @@ it.each([0, 20, 200])(
       latency: { kind: 'fixed', ms: 15 },
       clientLoadPerSecond: load,
     } as const;
-    const { summary } = computePrediction({ settings, elections: 20_000, seed: 1 }, null).simulated!;
-    const { current, recommended } = recommendRange(clusterQuestion(settings, null));
+    const { summary } = computePrediction(
+      { cluster: describeCluster(settings), elections: 20_000, seed: 1 },
+      null,
+    ).simulated!;
+    const { current, recommended } = recommendRange(clusterQuestion(describeCluster(settings), null));
     expect(current.outlook).toMatchObject({
       p50DowntimeMs: summary.downtimeMs.p50,
       p99DowntimeMs: summary.downtimeMs.p99,

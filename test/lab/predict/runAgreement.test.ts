@@ -1,15 +1,14 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { runningCluster } from '../../../src/lab/predict/machineModel';
 import { agreementOfRun, type ComparableRun } from '../../../src/lab/predict/runAgreement';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { adviceOnDifference } from '../../../src/shared/predict/agreement';
 import { withFast } from '../../../src/shared/experiment/chargedWrites';
-import { NO_FAULTS } from '../../../src/shared/pools/setup';
 import { PREDICTED_ELECTIONS } from '../../../src/shared/predict/prediction';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { CAPPED, trialWith } from '../trial/trials';
 
 const settings = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 15 } } as const;
@@ -85,8 +84,8 @@ describe('a run compared with its prediction', () => {
         computePrediction(budget ? { ...request, elections: 1000 } : request, running, budget),
     ))!;
     const onLive = computePrediction(
-      { settings: live, elections: PREDICTED_ELECTIONS, seed: 1 },
-      { ...runningCluster(live, MACHINE, { ...NO_FAULTS, down }), separatesMachine: true },
+      { cluster: describeCluster({ ...live, down }), elections: PREDICTED_ELECTIONS, seed: 1 },
+      { settings: live, measured: MACHINE, separatesMachine: true },
     ).simulated!.summary;
     expect(predicted).toMatchObject({
       elections: onLive.trials,

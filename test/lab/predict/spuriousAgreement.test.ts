@@ -11,8 +11,8 @@ import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/clus
 import { NO_DELAY, parseDistribution } from '../../../src/shared/delays/distribution';
 import { pairsOf, tableOf } from '../../../src/shared/delays/places';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { settingsOf } from '../../../src/shared/experiment/liveSettings';
 import { labElections } from '../../../src/shared/systems/elections';
+import { describeExperiment, describeCluster } from '../../../src/shared/predict/description';
 import { experimentIn } from '../../main/cli/raftLab';
 
 const FACTOR = 2;
@@ -70,13 +70,16 @@ function simulate(cluster: ClusterSettings): { elections: number; ledMs: number 
   return { elections, ledMs };
 }
 
+const undisturbed = (cluster) =>
+  describeCluster({ ...cluster, persist: NO_DELAY, stalls: { perDay: 0, duration: NO_DELAY } });
+
 it('calculated and simulated spurious elections agree within a factor of two wherever they can be counted', () => {
   const countable: ClusterSettings[] = [];
   fc.assert(
     fc.property(clusters, (cluster) => {
       const { elections, ledMs } = simulate(cluster);
       if (ledMs <= FEWEST_HEARTBEATS_PER_TERM * cluster.heartbeatMs * elections) return;
-      const model = new SpuriousModel({ ...cluster, stalls: { perDay: 0, duration: NO_DELAY } });
+      const model = new SpuriousModel(undisturbed(cluster));
       const calculated = (model.rate(labElections(cluster)).perDay * ledMs) / MS_PER_DAY;
       expect(calculated).toBeLessThan(FACTOR * Math.max(elections, COUNTABLE));
       if (elections < COUNTABLE) return;
@@ -134,7 +137,7 @@ it('calculated and simulated spurious elections agree within a factor of three o
   fc.assert(
     fc.property(layouts, (cluster) => {
       const { elections, ledMs } = simulate(cluster);
-      const model = new SpuriousModel({ ...cluster, stalls: { perDay: 0, duration: NO_DELAY } });
+      const model = new SpuriousModel(undisturbed(cluster));
       // Every trial starts with an election, as a restart does.
       const trialsPerDay = MS_PER_DAY / (HEARTBEATS_PER_TRIAL * cluster.heartbeatMs);
       const calculated = (model.rate(labElections(cluster), trialsPerDay).perDay * ledMs) / MS_PER_DAY;
@@ -169,8 +172,7 @@ it.each([
   const trials = Array.from(simulateTrials({ experiment }), ({ trial }) => trial);
   const elections = sum(trials.map(({ spuriousElections }) => spuriousElections!));
   const ledMs = sum(trials.map(({ observedMs, downtimeMs }) => observedMs! - downtimeMs!));
-  const given = { ...experiment.environment, down: experiment.conditions.down };
-  const { rate } = expectedSpurious(settingsOf(experiment), null, undefined, given);
+  const { rate } = expectedSpurious(describeExperiment(experiment), null);
   const calculated = (rate!.perDay * ledMs) / MS_PER_DAY;
   const { low, high } = poissonInterval(elections);
   expect(elections).toBeGreaterThanOrEqual(5);

@@ -11,6 +11,7 @@ import { serverIds } from '../../../src/shared/basics/ids';
 import { measuredElectionsPerDay } from '../../../src/lab/predict/stallModel';
 import { normalTail } from '../../../src/shared/delays/delayTail';
 import { labElections } from '../../../src/shared/systems/elections';
+import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
 
 const QUIET: AdviceEnvironment = {
   nodes: 5,
@@ -21,6 +22,7 @@ const QUIET: AdviceEnvironment = {
   preVote: false,
   checkQuorum: false,
 };
+const modelOf = (given) => new SpuriousModel(describeAdvised({ environment: { ...QUIET, ...given } }));
 const TIMING = { minMs: 150, widthMs: 150, heartbeatMs: 50 };
 function rulesOf({ minMs, widthMs, heartbeatMs }: typeof TIMING, { preVote, checkQuorum } = QUIET) {
   const range = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: minMs + widthMs };
@@ -28,7 +30,7 @@ function rulesOf({ minMs, widthMs, heartbeatMs }: typeof TIMING, { preVote, chec
 }
 function rateIn(given: Partial<AdviceEnvironment>, timing = TIMING): SpuriousRate {
   const environment = { ...QUIET, ...given };
-  return new SpuriousModel(environment).rate(rulesOf(timing, environment));
+  return modelOf(environment).rate(rulesOf(timing, environment));
 }
 const perDay = (environment: Partial<AdviceEnvironment>, timing = TIMING): number =>
   rateIn(environment, timing).perDay;
@@ -150,7 +152,7 @@ describe('spurious elections', () => {
 
   it.each([false, true])('include those that begin with a very early heartbeat, TCP: %s', (retransmits) => {
     // Two normal delays with a deviation of 5 ms must differ by 40 ms.
-    const model = new SpuriousModel({ ...QUIET, nodes: 2, latency: parseDistribution('normal:50:5') });
+    const model = modelOf({ nodes: 2, latency: parseDistribution('normal:50:5') });
     const { perDay: rate } = model.rate({
       ...rulesOf({ minMs: 140, widthMs: 0, heartbeatMs: 100 }),
       retransmits,
@@ -226,24 +228,19 @@ describe('stalls', () => {
       const first = Math.min(...Array.from({ length: 4 }, () => TIMING.minMs + random() * widthMs));
       if (random() * TIMING.heartbeatMs + stallMs > first) outlasted += 1;
     }
-    const guarded = new SpuriousModel({ ...QUIET, stalls }).rate(rules).perDay;
+    const guarded = modelOf({ stalls }).rate(rules).perDay;
     expect(guarded / ((stalls.perDay * outlasted) / draws)).toBeCloseTo(1, 1);
   });
 
   it('of followers also count if nothing guards against a single disruptive follower', () => {
-    expect(perDay({ stalls })).toBeGreaterThan(
-      1.5 * new SpuriousModel({ ...QUIET, stalls }).rate(leased(TIMING)).perDay,
-    );
+    expect(perDay({ stalls })).toBeGreaterThan(1.5 * modelOf({ stalls }).rate(leased(TIMING)).perDay);
   });
 
   it('that barely outlast the minimum of a wide range count, whether assumed or measured', () => {
     // A stall of 105 ms exceeds 150 ms in a tenth of all phases, by 2.5 ms on average, and four followers wait.
     const timing = { ...TIMING, widthMs: 50_000 };
     const share = (0.1 * 4 * 2.5) / timing.widthMs;
-    const assumed = new SpuriousModel({
-      ...QUIET,
-      stalls: { perDay: 1, duration: parseDistribution('105') },
-    });
+    const assumed = modelOf({ stalls: { perDay: 1, duration: parseDistribution('105') } });
     expect(assumed.rate(leased(timing)).perDay / share).toBeCloseTo(1, 1);
     const measured = { observedMs: 86_400_000, lateHeartbeats: [{ lateMs: 102.5, intervalMs: 5, count: 1 }] };
     expect(measuredElectionsPerDay(rulesOf(timing), 4, measured) / share).toBeCloseTo(1, 1);

@@ -2,15 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { coreCrashes, needsCore } from '../../../src/lab/predict/coreCrashes';
 import { crashExperiment } from '../../../src/lab/predict/crashExperiment';
-import { predictedCrashes } from '../../../src/lab/predict/predictedCrashes';
+import { failoverEnvironment, predictedCrashes } from '../../../src/lab/predict/predictedCrashes';
 import { modelledCrashes } from '../../../src/lab/predict/simulateFailovers';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { timeoutsOf } from '../../../src/shared/predict/advice';
-import { clusterEnvironment } from '../../../src/shared/predict/adviceInputs';
-import { labElections } from '../../../src/shared/systems/elections';
+import { describeCluster } from '../../../src/shared/predict/description';
+import { electionRules } from '../../../src/lab/predict/electionRules';
 
 const delay = (text) => parseDistribution(String(text));
 const GUARDED = { preVote: true, checkQuorum: true };
@@ -22,13 +21,7 @@ const LONG_TAIL = {
   latency: delay('uniform:0:27+33%:uniform:200:2200'),
 };
 
-function clusterWith(changes) {
-  const all = { ...DEFAULT_SETTINGS, latency: delay(15), persist: delay(1), ...changes };
-  const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum } = all;
-  const { candidateTimeout } = all;
-  const timing = { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum };
-  return { timing: { ...timing, candidateTimeout }, environment: { ...all, synchronisedHeartbeat: true } };
-}
+const clusterWith = (changes) => describeCluster({ ...DEFAULT_SETTINGS, latency: delay(15), ...changes });
 
 describe('the failover model is within 5% of the Raft core at p50 and p99', () => {
   it.each<[string, number, object]>([
@@ -50,14 +43,14 @@ describe('the failover model is within 5% of the Raft core at p50 and p99', () =
     ['with client load', 4000, { clientLoadPerSecond: 20 }],
     ['with client load and loss', 8000, { nodes: 3, clientLoadPerSecond: 20, loss: 0.05 }],
   ])('%s', (_, elections, changes) => {
-    const { timing, environment } = clusterWith(changes);
-    const experiment = crashExperiment(timing, environment, { trials: elections, seed: 3 });
+    const cluster = clusterWith(changes);
+    const experiment = crashExperiment(cluster, { trials: elections, seed: 3 });
     const core = coreCrashes(experiment, { elections, seed: 3, budgetEvents: Infinity });
     const size = { elections: 3 * elections, seed: 1, budgetEvents: Infinity };
-    const model = modelledCrashes(labElections(timing), environment, size);
+    const model = modelledCrashes(electionRules(cluster), failoverEnvironment(cluster), size);
     const error = (read) => Math.abs(read(model.summary) / read(core.summary) - 1);
 
-    expect(needsCore(timing, environment)).toBe(false);
+    expect(needsCore(cluster)).toBe(false);
     expect(error(({ downtimeMs }) => downtimeMs.p50)).toBeLessThan(0.02);
     expect(error(({ downtimeMs }) => downtimeMs.p99)).toBeLessThan(0.05);
     expect(error(({ termsUsed }) => termsUsed.mean)).toBeLessThan(0.03);
@@ -70,9 +63,8 @@ describe('the failover model is within 5% of the Raft core at p50 and p99', () =
 });
 
 it('a prediction comes from the Raft core where lost commands decide the election', () => {
-  const settings = { ...DEFAULT_SETTINGS, latency: delay(15), clientLoadPerSecond: 200, loss: 0.1 };
+  const cluster = clusterWith({ clientLoadPerSecond: 200, loss: 0.1 });
   const size = { elections: 100, seed: 1 };
-  const { timing, environment } = clusterWith(settings);
-  const core = coreCrashes(crashExperiment(timing, environment, { trials: 100, seed: 1 }), size);
-  expect(predictedCrashes(timeoutsOf(settings), clusterEnvironment(settings), size)).toEqual(core);
+  const core = coreCrashes(crashExperiment(cluster, { trials: 100, seed: 1 }), size);
+  expect(predictedCrashes(cluster, size)).toEqual(core);
 });

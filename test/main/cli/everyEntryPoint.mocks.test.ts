@@ -86,7 +86,7 @@ const CASES = {
 };
 
 /** The settings on which the entry points do not agree yet. */
-const KNOWN = ['candidateTimeout', 'down', 'checkQuorum', 'persist'];
+const KNOWN = ['candidateTimeout'];
 
 const REFUSED = 'refused';
 

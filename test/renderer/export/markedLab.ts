@@ -1,6 +1,7 @@
 import { FIRST_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { medianOf } from '../../../src/shared/delays/delayTail';
 import { stabilityOf } from '../../../src/lab/predict/stability';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { fakeRecommendation } from '../fakeAdvice';
 import { FakeComparison } from '../fakeComparison';
 import { FakeLab, fakePrediction } from '../fakeLab';
@@ -10,7 +11,7 @@ import { storedRun } from '../subject/storedRun';
 export const markOf = ({ nodes, latency, electionTimeoutMaxMs }: ClusterSettings) =>
   electionTimeoutMaxMs + medianOf(latency) + nodes / 10;
 
-const STABLE = stabilityOf(FIRST_SETTINGS);
+const STABLE = stabilityOf(describeCluster(FIRST_SETTINGS));
 
 function predict(request) {
   const prediction = fakePrediction({ ...request, elections: Math.min(request.elections, 100) }, true);

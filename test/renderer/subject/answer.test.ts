@@ -14,6 +14,7 @@ import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
 import type { MeasurementRequest } from '../../../src/shared/contract/measurement';
+import { describeCluster } from '../../../src/shared/predict/description';
 
 const { start, lastCall } = oneWindow();
 const textOf = (label) =>
@@ -25,7 +26,7 @@ const card = () => `${textOf('Split-vote rate')} ${textOf('Comparison')}`;
 const recommendations = new Map();
 const recommend = ({ settings, target }) =>
   Promise.resolve().then(() => {
-    const question = clusterQuestion(settings, target);
+    const question = clusterQuestion(describeCluster(settings), target);
     const key = JSON.stringify(question);
     if (!recommendations.has(key)) recommendations.set(key, recommendRange(question));
     return structuredClone(recommendations.get(key));
@@ -86,7 +87,8 @@ it('Live marks a range that deposes healthy leaders only on a bad day as unstabl
 it.each([0, 100])(
   'with %i commands per second, the figure and the recommendation quote one p99',
   async (load) => {
-    const predict = (request) => computePrediction(request, null);
+    const predict = ({ settings, ...size }) =>
+      computePrediction({ cluster: describeCluster(settings), ...size }, null);
     await live({ latency: { kind: 'fixed', ms: 80 }, clientLoadPerSecond: load }, [], { predict });
     const [, headline] = /median, (\d+) ms p99/.exec(card())!;
     expect(Number(headline) / 4239).toBeCloseTo(1, 1);

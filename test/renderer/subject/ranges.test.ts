@@ -11,6 +11,7 @@ import type { RangeComparison } from '../../../src/shared/contract/calls';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 import { ownConditionsOf } from '../../../src/shared/experiment/ownConditions';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { click, oneWindow, settle } from '../support';
 import { storedRun } from './storedRun';
 
@@ -20,7 +21,10 @@ const recommendations = new Map();
 function recommend(request) {
   const key = JSON.stringify(request);
   if (!recommendations.has(key))
-    recommendations.set(key, recommendRange(clusterQuestion(request.settings, request.target)));
+    recommendations.set(
+      key,
+      recommendRange(clusterQuestion(describeCluster(request.settings), request.target)),
+    );
   return Promise.resolve(recommendations.get(key));
 }
 async function live(runs, settings = {}) {

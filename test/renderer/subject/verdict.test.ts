@@ -8,6 +8,7 @@ import { judge, type Evidence } from '../../../src/renderer/state/subject/verdic
 import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { poolsOf } from '../../../src/shared/pools/pool';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { fakeRecommendation } from '../fakeAdvice';
 import { storedRun } from './storedRun';
 
@@ -32,7 +33,7 @@ function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
     recommendedP50Ms: outlook.p50DowntimeMs,
     pools: poolsFrom(runs),
     isOwn: () => true,
-    stabilityOf,
+    stabilityOf: (settings) => stabilityOf(describeCluster(settings)),
     forecastOf: () => undefined,
   };
 }

@@ -4,6 +4,7 @@ import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { preferencesOf } from '../../../src/renderer/state/tuning/preference';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { choose, click, oneWindow, type } from '../support';
 
 const { start, lastCall } = oneWindow();
@@ -16,7 +17,10 @@ const button = (name) =>
 const field = (label) =>
   [...document.querySelectorAll('label')].find(({ textContent }) => textContent.trim() === label).control;
 const predict = (request) =>
-  computePrediction({ ...request, elections: Math.min(2000, request.elections) }, null);
+  computePrediction(
+    { ...request, cluster: describeCluster(request.settings), elections: Math.min(2000, request.elections) },
+    null,
+  );
 const REGIONS = {
   ...FIRST_SETTINGS,
   latency: { kind: 'fixed', ms: 0.5 },

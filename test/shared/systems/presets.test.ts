@@ -3,6 +3,7 @@ import { stabilityOf } from '../../../src/lab/predict/stability';
 import { PRESETS, SYSTEM_PRESETS } from '../../../src/shared/systems/presets';
 import { clusterSettingsSchema, DEFAULT_SETTINGS, retuneSchema } from '../../../src/shared/cluster/settings';
 import { remarksOn } from '../../../src/shared/cluster/remarks';
+import { describeCluster } from '../../../src/shared/predict/description';
 
 describe.each([...PRESETS, ...SYSTEM_PRESETS])('preset $name', (preset) => {
   it('is a legal retune of a running cluster', () => {
@@ -11,7 +12,7 @@ describe.each([...PRESETS, ...SYSTEM_PRESETS])('preset $name', (preset) => {
   });
 
   it.each([3, 5])('is stable with %i nodes', (nodes) => {
-    expect(stabilityOf({ ...DEFAULT_SETTINGS, ...preset.change, nodes }).risk).toBeNull();
+    expect(stabilityOf(describeCluster({ ...DEFAULT_SETTINGS, ...preset.change, nodes })).risk).toBeNull();
   });
 
   it('causes no warnings', () => {
@@ -24,7 +25,8 @@ it.each([3, 5])(
   'with %i nodes, a preset with a network says that it is fragile exactly if the lab does',
   (nodes) => {
     const idsOf = (isWanted) => PRESETS.filter(isWanted).map(({ id }) => id);
-    const isFragile = ({ change }) => stabilityOf({ ...DEFAULT_SETTINGS, ...change, nodes }).isFragile;
+    const isFragile = ({ change }) =>
+      stabilityOf(describeCluster({ ...DEFAULT_SETTINGS, ...change, nodes })).isFragile;
     expect(idsOf(isFragile)).toEqual(['narrow']);
     expect(idsOf(({ about }) => about.includes('fragile'))).toEqual(['narrow']);
   },

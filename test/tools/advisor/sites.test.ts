@@ -4,6 +4,8 @@ import { crashExperiment } from '../../../src/lab/predict/crashExperiment';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { p99Of } from '../../../src/shared/delays/delayTail';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
+import { timeoutsOf } from '../../../src/shared/predict/advice';
 import { raftLab } from '../../main/cli/raftLab';
 import { useSmallSamples } from './smallSamples';
 
@@ -15,7 +17,8 @@ describe('the spread between sites', () => {
     const varied = await json(`${PACIFIC} --round-trip 140 --round-trip-p99 400`);
     expect(p99Of(varied.environment.places.roundTrips.tokyo['us-west'])).toBeCloseTo(109 + 260, 0);
     const electionsAt = ({ timing }): number => {
-      const crashes = crashExperiment(timing, varied.environment, { trials: 1, seed: 1 });
+      const cluster = describeAdvised({ environment: varied.environment, current: timeoutsOf(timing) });
+      const crashes = crashExperiment(cluster, { trials: 1, seed: 1 });
       const experiment = experimentSchema.parse({ ...crashes, kind: 'steady', observeMs: 3_600_000 });
       return [...simulateTrials({ experiment })][0]!.trial.spuriousElections!;
     };

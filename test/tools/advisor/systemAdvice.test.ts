@@ -7,6 +7,7 @@ import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { systemFigures } from '../../../src/shared/predict/adviceFigures';
 import { SYSTEMS, systemIdSchema, type SystemId } from '../../../src/shared/systems';
 import { settingsWith } from '../../../src/shared/systems/measured';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { delay, requestFor, type Given } from './requests';
 
 const adviceFor = (system: SystemId, given?: Given) => systemAdvice(requestFor(system, given));
@@ -257,7 +258,7 @@ it('a term that times out while its votes are in flight is no split vote, in adv
   };
   const { summary, lostTermRate } = predictSystem(
     'etcd',
-    { settings, elections: 4000, seed: 1 },
+    { cluster: describeCluster({ ...settings, system: 'etcd' }), elections: 4000, seed: 1 },
     null,
     Infinity,
   ).simulated!;
@@ -290,7 +291,7 @@ it.each(['etcd', 'ovsdb', 'nats'] as const)('predict and advise agree on %s unde
   };
   const { simulated, spurious } = predictSystem(
     system,
-    { settings, elections: 4000, seed: 1 },
+    { cluster: describeCluster({ ...settings, system }), elections: 4000, seed: 1 },
     null,
     Infinity,
   );

@@ -1,37 +1,30 @@
 import { requireEnoughNodes } from '../../../lab/trial/requireQuorum';
 import { computePrediction } from '../../../lab/predict/computePrediction';
-import { expectedSpurious } from '../../../lab/predict/expectedSpurious';
 import { predictSetting } from '../../../lab/predict/predictSystem';
 import { coreCrashes } from '../../../lab/predict/coreCrashes';
 import { crashExperiment } from '../../../lab/predict/crashExperiment';
-import { failoverEnvironment, timingIn } from '../../../lab/predict/predictedCrashes';
 import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
 import { recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
-import { ASSUMED_WRITE, assumedWrite } from '../../../shared/experiment/chargedWrites';
-import {
-  ASSUMED_CONDITIONS,
-  clusterEnvironment,
-  clusterQuestion,
-  resolveInputs,
-} from '../../../shared/predict/adviceInputs';
-import { ASSUMED_STALLS, timeoutsOf, type Recommendation } from '../../../shared/predict/advice';
+import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
+import { ASSUMED_CONDITIONS, clusterQuestion, resolveInputs } from '../../../shared/predict/adviceInputs';
+import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
+import { describeCluster, type ClusterDescription } from '../../../shared/predict/description';
 import {
   PREDICTED_ELECTIONS,
   type Prediction,
-  type PredictRequest,
-  type SimulatedSettings,
+  type PredictQuestion,
 } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
-import { formatDistribution } from '../../../shared/delays/distribution';
+import { formatDistribution, isNone } from '../../../shared/delays/distribution';
 import { lossInWords, worstOf } from '../../../shared/delays/linkFiles';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { filesOfFlags, type SettingFlag } from '../../../terminal/flags/settings';
 import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
-import { systemIdSchema } from '../../../shared/systems';
+import { systemIdSchema, type SystemId } from '../../../shared/systems';
 import { bestCaseMs, whyNoElection } from '../../../shared/cluster/noElection';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../../../terminal/commandLine/command';
@@ -116,7 +109,6 @@ export const predict = command({
     'predict --system etcd --pre-vote --node-timeout C=10000',
   ],
   run({ trials, system: id, ...read }, _, __, ___, texts) {
-    const system = measuredSystemSchema.safeParse(id).data;
     const ownRanges = id === undefined ? texts.get('nodeTimeout') : undefined;
     const flags = {
       ...read,
@@ -125,56 +117,44 @@ export const predict = command({
     const modelled = id === undefined ? null : systemCluster(id, flags, texts);
     const settings = modelled?.settings ?? clusterOf(flags);
     const rules = modelled === null ? undefined : leastStable(modelled.setting.elections);
-    const given = simulatedSettings(flags, settings, id === undefined);
-    requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - (given.down?.length ?? 0));
-    const request = { settings, system, elections: trials, seed: flags.seed, ...given };
-    noteDefaults({ ...flags, system });
-    // The CLI sets no limit on work, so a slow simulation is not cut short.
-    const predictionOf = (asked: typeof request, budgetEvents?: number): Prediction =>
+    const cluster = describeFlags(flags, settings, id);
+    requireEnoughNodes('leader-crash', cluster.nodes, cluster.nodes - cluster.down.length);
+    const question = { cluster, elections: trials, seed: flags.seed };
+    noteDefaults({ ...flags, system: cluster.system });
+    const predictionOf = (asked: PredictQuestion, budgetEvents?: number): Prediction =>
       id === undefined || modelled === null
         ? computePrediction(asked, null, budgetEvents)
-        : predictSetting(
-            {
-              system: id,
-              setting: modelled.setting,
-              spurious: expectedSpurious(settings, null, rules, given),
-            },
-            asked,
-            null,
-            budgetEvents,
-          );
-    const prediction = predictionOf(request, Infinity);
+        : predictSetting({ system: id, setting: modelled.setting }, asked, null, budgetEvents);
+    // The CLI sets no limit on work, so a slow simulation is not cut short.
+    const prediction = predictionOf(question, Infinity);
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
-    const recommendation = isRecommended ? recommendationFor(request) : null;
+    const recommendation = isRecommended ? recommendationFor(question) : null;
     const files = filesOfFlags(flags);
     const onLoss = lossInWords(files, settings.loss);
     if (onLoss !== null) note(onLoss);
     const { episode } = worstOf(files);
-    if (episode) noteEpisode(episode, request, recommendation, rules);
+    if (episode) noteEpisode(episode, cluster, recommendation, rules);
     const caveats =
       prediction.simulated === null
         ? {}
         : id === undefined
-          ? rateCaveatsOf(timeoutsOf(settings), clusterEnvironment(settings, request))
-          : jitterCaveat(
-              settings,
-              (links, { elections, seed }) =>
-                predictionOf({ ...request, settings: links, elections, seed }).simulated,
-            );
-    const withheld = withheldIn(request, id, modelled?.setting.elections);
+          ? rateCaveatsOf(cluster)
+          : jitterCaveat(cluster, (varied, size) => predictionOf({ cluster: varied, ...size }).simulated);
+    const withheld = withheldIn(question, id, modelled?.setting.elections);
     const isAnswered = withheld.length > 0 || recommendation !== null;
-    const warnings = isAnswered ? withheld : weaknessIn(request, rules);
+    const warnings = isAnswered ? withheld : weaknessIn(question, rules);
     if (flags.json) for (const sentence of warnings) note(sentence);
-    if (id === undefined) noteWarnings(request, recommendation);
+    if (id === undefined) noteWarnings(cluster, recommendation);
     print(
       (flags.json ? predictionAsJson : predictionAsText)(
-        flags.json && id === undefined ? withClients(prediction, request) : prediction,
+        flags.json && id === undefined ? withClients(prediction, question) : prediction,
         {
-          ...request,
+          ...question,
+          settings,
           system: id,
-          rules: system === undefined ? modelled?.setting.elections : undefined,
+          rules: cluster.system === undefined ? modelled?.setting.elections : undefined,
           warnings,
-          assumesHeartbeat: id === undefined && flags.heartbeat === undefined,
+          typed: new Set(texts.keys()),
           caveats,
         },
         recommendation,
@@ -184,60 +164,47 @@ export const predict = command({
   },
 });
 
-/**
- * Validates the flags as a simulated experiment and returns their settings. For the built-in nodes, `persist` defaults
- * as in fast mode.
- */
-function simulatedSettings(
+/** Validates the flags besides the cluster's settings as a simulated experiment, and describes the whole. */
+function describeFlags(
   flags: Values<typeof SIMULATED_FLAGS & typeof CLUSTER_FLAGS>,
   settings: ClusterSettings,
-  isBuiltIn: boolean,
-): SimulatedSettings {
-  const assumed = isBuiltIn ? assumedWrite(settings) : undefined;
-  const { places, persist, timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down, stall } =
-    flags;
+  id: SystemId | undefined,
+): ClusterDescription {
+  const { places, stall } = flags;
+  const simulated = Object.fromEntries(Object.entries(flags).filter(([key]) => key in SIMULATED_FLAGS));
   const experiment = experimentOf({
+    ...simulated,
+    places,
     engine: 'simulation',
     nodes: String(settings.nodes),
-    nodeTimeout: flags.nodeTimeout,
-    ...{ places, persist, timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down },
   });
   reportUnpredictedFlags(flags, experiment);
-  const { environment, conditions } = experiment;
-  return {
-    ...(persist === undefined ? assumed && { persist: assumed } : { persist: environment.persist }),
-    ...(timerNoise !== undefined && { timerNoise: environment.timerNoise }),
-    ...(environment.timerQuantumMs > 0 && { timerQuantumMs: environment.timerQuantumMs }),
-    ...(timerPhase !== undefined && { timerPhase: environment.timerPhase }),
-    ...(conditions.candidateTimeout && { candidateTimeout: conditions.candidateTimeout }),
-    ...(conditions.leader !== undefined && { leader: conditions.leader }),
-    ...(conditions.down.length > 0 && { down: conditions.down }),
+  const { persist, ...environment } = experiment.environment;
+  return describeCluster({
+    ...environment,
+    ...experiment.conditions,
+    ...settings,
+    system: measuredSystemSchema.safeParse(id).data,
+    // Only the built-in nodes have an assumed write time.
+    ...((flags.persist ?? id) !== undefined && { persist }),
     ...(stall && { stalls: resolveInputs({ stall }, ASSUMED_CONDITIONS).conditions.stalls }),
-  };
+  });
 }
 
-function noteWarnings(
-  request: PredictRequest & SimulatedSettings,
-  recommendation: Recommendation | null,
-): void {
-  const { settings, persist, candidateTimeout, timerNoise, timerQuantumMs } = request;
-  const writeMs = persist === undefined ? 0 : bestCaseMs(persist);
-  const waitsLonger = (candidateTimeout ?? timerNoise ?? timerQuantumMs) !== undefined;
-  const isHopeless = !waitsLonger && whyNoElection(settings, writeMs) !== null;
+function noteWarnings(cluster: ClusterDescription, recommendation: Recommendation | null): void {
+  const { persist, candidateTimeout, timerNoise, timerQuantumMs } = cluster;
+  const writeMs = bestCaseMs(persist);
+  const waitsLonger = candidateTimeout !== null || !isNone(timerNoise) || timerQuantumMs > 0;
+  const isHopeless = !waitsLonger && whyNoElection(cluster, writeMs) !== null;
   // A recommendation answers the other warnings about these settings.
   if (recommendation?.badDay && !isHopeless) return;
-  for (const { level, text } of remarksOn(settings, null, writeMs, waitsLonger))
+  for (const { level, text } of remarksOn(cluster, null, writeMs, waitsLonger))
     if (level === 'warning') note(text);
 }
 
-function recommendationFor(request: PredictRequest & SimulatedSettings): Recommendation | null {
-  const { settings, elections, seed } = request;
+function recommendationFor({ cluster, elections, seed }: PredictQuestion): Recommendation | null {
   try {
-    return recommendRange(clusterQuestion(settings, null, request), {
-      elections,
-      seed,
-      budgetEvents: Infinity,
-    });
+    return recommendRange(clusterQuestion(cluster, null), { elections, seed, budgetEvents: Infinity });
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     note(error.message);
@@ -246,14 +213,11 @@ function recommendationFor(request: PredictRequest & SimulatedSettings): Recomme
 }
 
 /** Adds the downtime that clients see, which `--json` reports and only the Raft core simulates. */
-function withClients(prediction: Prediction, request: PredictRequest & SimulatedSettings): Prediction {
-  const { settings, elections, seed } = request;
+function withClients(prediction: Prediction, { cluster, elections, seed }: PredictQuestion): Prediction {
   const { simulated } = prediction;
-  if (simulated === null || !hasClients(settings) || simulated.summary.clients !== undefined)
+  if (simulated === null || !hasClients(cluster) || simulated.summary.clients !== undefined)
     return prediction;
-  const environment = clusterEnvironment(settings, request);
-  const timing = timingIn(timeoutsOf(settings), environment);
-  const experiment = crashExperiment(timing, failoverEnvironment(environment), { trials: elections, seed });
+  const experiment = crashExperiment(cluster, { trials: elections, seed });
   try {
     const isHopeless = 2 * simulated.summary.capped > simulated.summary.trials;
     const { clients } = coreCrashes(experiment, { elections, seed }, isHopeless).summary;

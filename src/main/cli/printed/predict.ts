@@ -5,8 +5,8 @@ import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
-import { ASSUMED_STALLS, dependsOnWrites, type Recommendation } from '../../../shared/predict/advice';
-import { clusterEnvironment } from '../../../shared/predict/adviceInputs';
+import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
+import type { EveryField } from '../../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
 import {
   hasNodeTimeouts,
@@ -19,10 +19,11 @@ import { asExperimentFields } from '../../../shared/experiment/liveSettings';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import type { RateCaveats } from '../../../shared/predict/rateCaveats';
+import type { CoreOnly } from '../../../shared/predict/unpredicted';
 import { whoWins, type WhoWins } from '../../../shared/results/whoWins';
 import { winnersOf } from '../../../shared/results/wins';
 import { switchesInWords } from '../../../shared/settings/assumptions';
-import { isNone, NO_DELAY } from '../../../shared/delays/distribution';
+import { isNone } from '../../../shared/delays/distribution';
 import {
   boundsInWords,
   calculatedPerDay,
@@ -37,9 +38,8 @@ import {
 import {
   PREDICTED_ELECTIONS,
   type Prediction,
-  type PredictRequest,
+  type PredictQuestion,
   type SimulatedCrashes,
-  type SimulatedSettings,
 } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
@@ -49,12 +49,14 @@ import { timedFailureOf } from '../../../shared/systems/system';
 import { clusterInWords, rateAsJson, summaryAsJson, winnersAsJson } from './measure';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-interface Asked extends Omit<PredictRequest, 'system'>, SimulatedSettings {
+interface Asked extends PredictQuestion {
+  /** The part of `cluster` that `--json` has under that key. */
+  readonly settings: ClusterSettings;
   readonly system?: SystemId | undefined;
   /** The rules of a system that is only modelled. The range in `settings` merely approximates them. */
   readonly rules?: ElectionRules | undefined;
-  /** Whether the heartbeat interval is a default of the built-in nodes that nobody entered. */
-  readonly assumesHeartbeat: boolean;
+  /** The keys of the flags that were given. */
+  readonly typed: ReadonlySet<string>;
   readonly caveats: RateCaveats;
   /** The warning on these timeouts, and its remedy, if any. */
   readonly warnings: readonly string[];
@@ -66,7 +68,8 @@ export function predictionAsText(
   asked: Asked,
   recommendation: Recommendation | null,
 ): string {
-  const { settings, system, rules, assumesHeartbeat } = asked;
+  const { cluster, settings, system, rules } = asked;
+  const assumesHeartbeat = system === undefined && !asked.typed.has('heartbeat');
   const waits = rules && {
     electionTimeoutMinMs: waitQuantile(rules.follower, 0),
     electionTimeoutMaxMs: waitQuantile(rules.follower, 1),
@@ -77,7 +80,7 @@ export function predictionAsText(
   const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);
   return blocksAsText([
     text(asked.warnings, 'warn'),
-    text(siteLossWarning({ ...settings, down: asked.down }), 'warn'),
+    text(siteLossWarning(cluster), 'warn'),
     recommendation === null
       ? [lead({ text: `Leader ${failure}`, detail: setting }), figureBlocks(prediction, asked)]
       : [
@@ -103,13 +106,11 @@ function basisOf(
   asked: Asked,
   { recommended }: Recommendation,
 ): string[] {
-  const { perDay, duration: length } = asked.stalls ?? ASSUMED_STALLS;
-  const stalls = `${threeDigits(perDay)} stalls per day per node, ${asked.stalls ? `of ${delayInWords(length)}` : `averaging ${ASSUMED_STALLS.duration.meanMs} ms (--stall)`}`;
-  const environment = clusterEnvironment(asked.settings, asked);
-  const writes = dependsOnWrites(environment)
-    ? [
-        `Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(environment)}, set by --load.`,
-      ]
+  const { cluster } = asked;
+  const { perDay, duration: length } = cluster.stalls;
+  const stalls = `${threeDigits(perDay)} stalls per day per node, ${cluster.assumed.stalls ? `averaging ${ASSUMED_STALLS.duration.meanMs} ms (--stall)` : `of ${delayInWords(length)}`}`;
+  const writes = cluster.checkQuorum
+    ? [`Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(cluster)}, set by --load.`]
     : [];
   return [
     `The leader survives a pause of ${duration(recommended.outlook.survivesPauseMs)} ${NO_LOST_HEARTBEAT}. Spurious elections assume ${stalls}.`,
@@ -161,8 +162,10 @@ function figureBlocks({ theory, assumptions, simulated, spurious }: Prediction, 
   );
 }
 
-function spuriousInWords(perDay: number | undefined, { stalls }: Asked): string {
-  return perDay === undefined ? UNKNOWN : (stalls ? predictedPerDay : calculatedPerDay)(perDay);
+function spuriousInWords(perDay: number | undefined, { cluster }: Asked): string {
+  return perDay === undefined
+    ? UNKNOWN
+    : (cluster.assumed.stalls ? calculatedPerDay : predictedPerDay)(perDay);
 }
 
 function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: Asked): Block | null {
@@ -182,8 +185,8 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
   );
 }
 
-function askedCluster({ settings, down = [] }: Asked): ReturnType<typeof asExperimentFields> {
-  return asExperimentFields(settings, { down: [...down] });
+function askedCluster({ settings, cluster: { down } }: Asked): ReturnType<typeof asExperimentFields> {
+  return asExperimentFields(settings, { down });
 }
 
 function predictedWins(simulated: Pick<SimulatedCrashes, 'summary'> | null, asked: Asked): WhoWins | null {
@@ -197,16 +200,17 @@ function notes(title: string, sentences: readonly string[]) {
 }
 
 function assumedInWords(asked: Asked): string[] {
-  const { settings, persist = NO_DELAY, timerNoise, timerQuantumMs, candidateTimeout, leader, down } = asked;
-  const ticks = asked.timerPhase === 'own' ? 'separately' : 'together';
+  const { settings, cluster } = asked;
+  const { persist, timerNoise, timerQuantumMs, candidateTimeout, leader, down } = cluster;
+  const ticks = cluster.timerPhase === 'own' ? 'separately' : 'together';
   return [
     ...(settings.nodeTimeouts ? [nodeTimeoutsInShort(settings.nodeTimeouts)] : []),
     `write ${delayInWords(persist)}`,
     ...switchesInWords(settings),
     ...(asked.rules?.ranked ? ['priorities delay a candidate by several timeouts'] : []),
-    ...(down ? [`${down.map(nodeLetter).join(', ')} down`] : []),
+    ...(down.length > 0 ? [`${down.map(nodeLetter).join(', ')} down`] : []),
     ...(timerQuantumMs ? [`timers tick ${ticks} every ${timerQuantumMs} ms`] : []),
-    ...(timerNoise ? [`timer noise ${delayInWords(timerNoise)}`] : []),
+    ...(isNone(timerNoise) ? [] : [`timer noise ${delayInWords(timerNoise)}`]),
     ...(candidateTimeout ? [`candidates ${rangeInWords(candidateTimeout)}`] : []),
     ...(leader === undefined ? [] : [`leader ${nodeLetter(leader)}`]),
   ];
@@ -233,25 +237,30 @@ function ideals(settings: ClusterSettings): string[] {
   ];
 }
 
+type WithoutFlag = CoreOnly | 'synchronisedHeartbeat' | 'writesPerSecond';
+
 /** Formats a prediction as JSON. The `simulated` part has the same keys as the summary of a measurement. */
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
   asked: Asked,
   recommendation: Recommendation | null,
 ): string {
-  const { settings, system, seed, persist, timerNoise, timerQuantumMs, timerPhase } = asked;
-  const { candidateTimeout, leader, down, stalls, caveats } = asked;
-  const result = {
+  const { cluster, settings, system, seed, typed, caveats } = asked;
+  const { persist, timerNoise, timerQuantumMs, timerPhase, down } = cluster;
+  const inputs = {
     system,
     cluster: settings,
-    persist,
-    timerNoise,
-    candidateTimeout,
-    leader,
-    down,
-    timerQuantumMs,
-    timerPhase,
-    stalls,
+    persist: typed.has('persist') || !isNone(persist) ? persist : undefined,
+    timerNoise: typed.has('timerNoise') ? timerNoise : undefined,
+    candidateTimeout: cluster.candidateTimeout ?? undefined,
+    leader: cluster.leader,
+    down: down.length > 0 ? down : undefined,
+    timerQuantumMs: timerQuantumMs > 0 ? timerQuantumMs : undefined,
+    timerPhase: typed.has('timerPhase') ? timerPhase : undefined,
+    stalls: cluster.assumed.stalls ? undefined : cluster.stalls,
+  } satisfies { cluster: unknown } & EveryField<keyof ClusterSettings | WithoutFlag>;
+  const result = {
+    ...inputs,
     theory: { ...theory, assumptions },
     simulated: simulated && {
       seed,

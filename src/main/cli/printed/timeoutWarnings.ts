@@ -5,10 +5,8 @@ import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTi
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
-import { timeoutsOf } from '../../../shared/predict/advice';
-import { clusterEnvironment } from '../../../shared/predict/adviceInputs';
 import { weaknessInWords } from '../../../shared/predict/hardship';
-import type { PredictRequest, SimulatedSettings } from '../../../shared/predict/prediction';
+import type { PredictQuestion } from '../../../shared/predict/prediction';
 import { whoWins } from '../../../shared/results/whoWins';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { configuredTimeoutMs, type ElectionRules } from '../../../shared/systems/elections';
@@ -23,18 +21,18 @@ const ETCD_TOOLS =
  * @param rules the election rules of the system `id`
  */
 export function withheldIn(
-  request: PredictRequest & SimulatedSettings,
+  question: PredictQuestion,
   id: SystemId | undefined,
   rules: ElectionRules | undefined,
 ): string[] {
   const settings = {
-    ...request.settings,
+    ...question.cluster,
     ...(rules && { electionTimeoutMinMs: configuredTimeoutMs(rules) }),
   };
-  const withheld = withheldVotes(settings, request.down);
+  const withheld = withheldVotes(settings, settings.down);
   if (withheld === null) return [];
   const problem = withheldVotesInWords(withheld, settings, { system: id && SYSTEMS[id].name });
-  if (id === undefined) return [problem, `${SAME_MINIMUM} ${workingRanges(request)}`.trim()];
+  if (id === undefined) return [problem, `${SAME_MINIMUM} ${workingRanges(question)}`.trim()];
   return [problem, id === 'etcd' || id === 'k3s' ? `${SAME_TIMEOUT} ${ETCD_TOOLS}` : SAME_TIMEOUT];
 }
 
@@ -44,27 +42,21 @@ export function withheldIn(
  *
  * @param rules the least stable rules of another system
  */
-export function weaknessIn(
-  request: PredictRequest & SimulatedSettings,
-  rules: ElectionRules | undefined,
-): string[] {
-  const weakness = firstWeakness(request.settings, request, rules);
+export function weaknessIn(question: PredictQuestion, rules: ElectionRules | undefined): string[] {
+  const weakness = firstWeakness(question.cluster, rules);
   if (weakness === undefined) return [];
   const problem = `These timeouts are predicted not to keep a stable leader: ${weaknessInWords(weakness, 'they')}.`;
-  return [problem, rules === undefined ? workingRanges(request) : ''].filter((sentence) => sentence !== '');
+  return [problem, rules === undefined ? workingRanges(question) : ''].filter((sentence) => sentence !== '');
 }
 
 /** Names flags that keep the preference of these ranges, with the share that they reach; '' without a simulation. */
-function workingRanges(request: PredictRequest & SimulatedSettings): string {
-  const { elections, seed, down = [] } = request;
-  const preferred = preferredNodes(request.settings).filter((node) => !down.includes(node));
+function workingRanges({ cluster, elections, seed }: PredictQuestion): string {
+  const { down } = cluster;
+  const preferred = preferredNodes(cluster).filter((node) => !down.includes(node));
   if (elections === 0 || preferred.length === 0) return '';
-  const settings = preferLeaders(request.settings, preferred, request);
-  const crashes = crashesIfAny(timeoutsOf(settings), clusterEnvironment(settings, request), {
-    elections,
-    seed,
-  });
-  const subject = { kind: 'leader-crash', ...asExperimentFields(settings, { down: [...down] }) } as const;
+  const settings = preferLeaders(cluster, preferred);
+  const crashes = crashesIfAny(settings, { elections, seed });
+  const subject = { kind: 'leader-crash', ...asExperimentFields(settings, { down }) } as const;
   const share = crashes && whoWins(subject, crashes.summary, { isPredicted: true })?.preference;
   return share ? `With ${flagsOf(settings)}, ${share}.` : '';
 }

@@ -5,7 +5,8 @@ import { MAX_NODES } from '../../../shared/basics/ids';
 import type { DelayFile } from '../../../shared/delays/delayFile';
 import { medianOf, p99Of, whyNoTail } from '../../../shared/delays/delayTail';
 import { hasLatencyLink } from '../../../shared/delays/places';
-import { MAX_WRITES_PER_SECOND, MOST_LOAD, writeRateOf } from '../../../shared/predict/advice';
+import { MAX_WRITES_PER_SECOND, MOST_LOAD } from '../../../shared/predict/advice';
+import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import type { InputName } from '../../../shared/predict/evidence';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
@@ -84,8 +85,12 @@ const persist = input('persistMs', 'persist', () => medianOf(used.value.persist)
 const persistP99 = input('persistP99Ms', 'persist', () =>
   files.value.write ? p99Of(used.value.persist) : form.value.persistP99Ms,
 );
-const writeRate = input('writesPerSecond', 'writeRate', () =>
-  writeRateOf(props.hasSystem ? { writesPerSecond: used.value.writesPerSecond } : used.value),
+const writeRate = input(
+  'writesPerSecond',
+  'writeRate',
+  () =>
+    describeAdvised({ environment: { ...used.value, ...(props.hasSystem && { clientLoadPerSecond: 0 }) } })
+      .writesPerSecond,
 );
 const loss = input('lossPercent', 'loss', () => 100 * used.value.loss);
 const stallsPerDay = input('stallsPerDay', 'stallRate', () => used.value.stalls.perDay);

@@ -1,8 +1,8 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { RangeComparison } from '../../../shared/contract/calls';
 import { canContinue } from '../../../shared/pools/pool';
-import { sameTimeouts, withTimeouts } from '../../../shared/pools/setup';
-import { timeoutsOf } from '../../../shared/predict/advice';
+import { sameTimeouts } from '../../../shared/pools/setup';
+import { timeoutsOf, withTimeouts } from '../../../shared/predict/advice';
 import { comparedTrials } from '../../../shared/results/timeLimits';
 import { modeOf, type MeasurementOptions } from '../measurement/options';
 import { poolAt, type Evidence, type Judgement } from './verdict';

@@ -11,10 +11,9 @@ import {
   sameTimeouts,
   setupKey,
   setupOf,
-  withTimeouts,
   type Setup,
 } from '../../../shared/pools/setup';
-import { timeoutsOf } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts } from '../../../shared/predict/advice';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';

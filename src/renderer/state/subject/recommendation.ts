@@ -4,9 +4,11 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
 import type { VerdictWords } from '../../../shared/pools/rangeVerdictWords';
-import { timeoutsOf, timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts, type Outlook, type Timeouts } from '../../../shared/predict/advice';
+import { adviceEnvironmentOf } from '../../../shared/predict/adviceEnvironment';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
 import { JITTER } from '../../../shared/predict/caveatWords';
+import { describeCluster } from '../../../shared/predict/description';
 import type { Hardship } from '../../../shared/predict/hardship';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { isSamePace } from '../../../shared/predict/sameSetting';
@@ -51,7 +53,7 @@ export async function builtInRecommendation(
       target,
     });
   const { lead, effect, proviso } = tradeParts;
-  const settingsAt = (timeouts: Timeouts) => ({ ...settings, ...timingAt(timeouts, settings) });
+  const settingsAt = (timeouts: Timeouts) => withTimeouts(settings, timeouts);
   const changesPace = !isSamePace(recommended, current);
   const needsReason = changesPace || recommended.maxMs - recommended.minMs < fragileWidthMs;
   return {
@@ -78,10 +80,9 @@ export async function systemRecommendation(
 ): Promise<LiveRecommendation> {
   const present = systemSetting(system, settings);
   if ('problem' in present) throw new Error(present.problem);
-  const unloaded = { ...settings, ...NO_LOAD };
-  const { goal, statedGoals, environment } = clusterQuestion(unloaded, target, {
-    persist: ASSUMED_CONDITIONS.persist,
-  });
+  const cluster = describeCluster({ ...settings, ...NO_LOAD, persist: ASSUMED_CONDITIONS.persist });
+  const { goal, statedGoals } = clusterQuestion(cluster, target);
+  const environment = adviceEnvironmentOf(cluster);
   // A system without timeout options has no configuration to read.
   const text = SYSTEMS[system].needs === null ? undefined : present.text;
   const advice = await lab.advise({ goal, statedGoals, environment, system, present: text, seed: 1 });

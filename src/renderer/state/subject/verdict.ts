@@ -12,7 +12,8 @@ import {
 } from '../../../shared/predict/measuredRanges';
 import type { Pool } from '../../../shared/pools/pool';
 import { comparablePools, judgedRange, standingIn } from '../../../shared/pools/rangeRows';
-import { sameTimeouts, withTimeouts } from '../../../shared/pools/setup';
+import { sameTimeouts } from '../../../shared/pools/setup';
+import { withTimeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
 import type { Stability } from '../../../shared/predict/stability';
 import { verdictOn } from '../../../shared/results/target';

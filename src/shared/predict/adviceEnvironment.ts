@@ -1,0 +1,51 @@
+import { DEFAULT_SETTINGS } from '../cluster/settings';
+import { DEFAULT_TIMEOUTS, withTimeouts, type AdviceEnvironment, type AdviceRequest } from './advice';
+import type { RangeQuestion } from './adviceInputs';
+import { asSimulated, describeCluster, type ClusterDescription, type EveryField } from './description';
+import type { CoreOnly } from './unpredicted';
+
+/** This file converts between a description and the Advisor's request, whose shape is released as `--json`. */
+
+export function describeAdvised(request: Pick<AdviceRequest, 'environment' | 'current'>): ClusterDescription {
+  const { leasesOnly = false, writesPerSecond, clientLoadPerSecond = 0, ...stated } = request.environment;
+  return describeCluster({
+    ...withTimeouts(DEFAULT_SETTINGS, request.current ?? DEFAULT_TIMEOUTS),
+    ...stated,
+    ...(leasesOnly && { checkQuorum: false, leaseReads: stated.checkQuorum }),
+    ...(writesPerSecond !== undefined && { writesPerSecond }),
+    clientLoadPerSecond,
+  });
+}
+
+export function adviceQuestion(request: AdviceRequest): RangeQuestion {
+  return { goal: request.goal, statedGoals: request.statedGoals, cluster: describeAdvised(request) };
+}
+
+type LeftOut =
+  // A request has these beside its environment.
+  | ('system' | 'electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'heartbeatMs')
+  // Becomes `leasesOnly`.
+  | 'leaseReads'
+  // The advice is for one range, on nodes that all run and have punctual timers.
+  | ('nodeTimeouts' | 'candidateTimeout' | 'down' | 'timerNoise' | 'timerQuantumMs' | 'timerPhase')
+  // The advice covers the crash of any leader at any time.
+  | ('leader' | 'synchronisedHeartbeat' | CoreOnly);
+
+export function adviceEnvironmentOf(cluster: ClusterDescription): AdviceEnvironment {
+  const { nodes, latency, places, loss, persist, stalls, preVote, writesPerSecond, assumed } = cluster;
+  const { checkQuorum, clientLoadPerSecond } = asSimulated(cluster);
+  const isRateImplied = assumed.writesPerSecond || writesPerSecond === clientLoadPerSecond;
+  return {
+    nodes,
+    latency,
+    places: places ?? undefined,
+    loss,
+    persist,
+    stalls,
+    preVote,
+    checkQuorum,
+    leasesOnly: checkQuorum === cluster.checkQuorum ? undefined : true,
+    clientLoadPerSecond: clientLoadPerSecond > 0 ? clientLoadPerSecond : undefined,
+    writesPerSecond: isRateImplied ? undefined : writesPerSecond,
+  } satisfies AdviceEnvironment & EveryField<LeftOut>;
+}

@@ -1,0 +1,97 @@
+import { MS_PER_DAY } from '../basics/quantity';
+import { MAX_CLIENT_LOAD, mostPerSecond, NO_LOAD } from '../cluster/load';
+import type { ClusterSettings, CommonSettings } from '../cluster/settings';
+import type { WantedCluster } from '../cluster/wantedCluster';
+import { medianOf } from '../delays/delayTail';
+import { isNone, NO_DELAY, type Distribution } from '../delays/distribution';
+import { decidingLink } from '../delays/places';
+import { assumedWrite } from '../experiment/chargedWrites';
+import { DEFAULT_CONDITIONS, type Conditions } from '../experiment/conditions';
+import { IDEAL, type Environment } from '../experiment/environment';
+import type { Experiment } from '../experiment/experiment';
+import { settingsOf } from '../experiment/liveSettings';
+import { conditionsOfParticipants, nonParticipants } from '../experiment/participants';
+import { ASSUMED_STALLS, ASSUMED_WRITES_PER_SECOND, MOST_LOAD, type Stalls } from './advice';
+
+/**
+ * All that a user can state about a cluster, with every default resolved. Predictions take a description whole, and a
+ * variation is `{ ...cluster, change }`. `down` includes the nodes that are cut off.
+ */
+export interface ClusterDescription extends WantedCluster, Environment, Omit<Conditions, 'nodeTimeouts'> {
+  readonly stalls: Stalls;
+  /** Durable writes per second on each node. */
+  readonly writesPerSecond: number;
+  /** Whether each value is an assumption, because nobody stated it. */
+  readonly assumed: Readonly<Record<'persist' | 'stalls' | 'writesPerSecond', boolean>>;
+}
+
+/**
+ * Holds a conversion to every field of a description: `{ … } satisfies EveryField<'leftOut'>`. No conversion needs
+ * `durability`, which `persist` replaces, or the details of the load, of which a prediction takes only the rate.
+ */
+export type EveryField<LeftOut extends keyof ClusterDescription> = Record<
+  Exclude<
+    keyof ClusterDescription,
+    LeftOut | 'assumed' | 'durability' | 'clients' | 'arrivals' | 'valueBytes' | 'reads' | 'keySkew'
+  >,
+  unknown
+>;
+
+type Statement = WantedCluster & Partial<Omit<ClusterDescription, keyof WantedCluster | 'assumed'>>;
+
+/** Completes what an entry point knows of a cluster. Other systems' writes take no time unless that is stated. */
+export function describeCluster(stated: Statement): ClusterDescription {
+  const { nodes, system, stalls = ASSUMED_STALLS } = stated;
+  const persist = stated.persist ?? (system === undefined ? assumedWrite(stated) : undefined) ?? NO_DELAY;
+  const writeRate = stated.writesPerSecond ?? writeRateOfLoad(stated, persist);
+  const conditions = { ...DEFAULT_CONDITIONS, ...stated, nodeTimeouts: [] };
+  const { links, slowDisks } = conditionsOfParticipants(nodes, conditions);
+  return {
+    ...IDEAL,
+    ...DEFAULT_CONDITIONS,
+    ...stated,
+    links,
+    slowDisks,
+    down: [...nonParticipants(nodes, conditions)],
+    persist,
+    stalls,
+    writesPerSecond: writeRate ?? ASSUMED_WRITES_PER_SECOND,
+    assumed: { persist: !stated.persist, stalls: !stated.stalls, writesPerSecond: writeRate === undefined },
+  };
+}
+
+export function describeExperiment(experiment: Experiment): ClusterDescription {
+  const { engine, system, conditions } = experiment;
+  const { persist, ...environment } = experiment.environment;
+  // On real nodes, a write time of 0 stands for the real disk.
+  const write = engine === 'simulation' || !isNone(persist) ? { persist } : {};
+  return describeCluster({ ...environment, ...write, ...conditions, ...settingsOf(experiment), system });
+}
+
+/** Returns the commands per second of a load, which all count as writes. A closed-loop client sends one per commit. */
+function writeRateOfLoad(settings: ClusterSettings, persist: Distribution): number | undefined {
+  const { clientLoadPerSecond, clients } = settings;
+  if (!clients) return clientLoadPerSecond > 0 ? clientLoadPerSecond : undefined;
+  const commitMs = 2 * medianOf(decidingLink(settings)) + medianOf(persist);
+  return Math.min(MAX_CLIENT_LOAD, (1000 * clients) / commitMs);
+}
+
+export function writesPerDay({ writesPerSecond }: ClusterDescription): number {
+  return (writesPerSecond * MS_PER_DAY) / 1000;
+}
+
+/** Replaces the load and the lease reads with what a predicted failover simulates for them. */
+export function asSimulated<T extends CommonSettings>(cluster: T): T {
+  return {
+    ...cluster,
+    ...NO_LOAD,
+    clientLoadPerSecond: Math.min(MOST_LOAD, mostPerSecond(cluster)),
+    // With leases, followers ignore candidates for as long as with CheckQuorum.
+    checkQuorum: cluster.checkQuorum || cluster.leaseReads === true,
+  };
+}
+
+/** Removes the commands that reset the followers' timers. The write rate and the leases stay. */
+export function withoutLoad(cluster: ClusterDescription): ClusterDescription {
+  return { ...cluster, ...NO_LOAD, leaseReads: cluster.leaseReads };
+}
