@@ -32,7 +32,8 @@ export function unequalParts({ nodes, slowDisks, links }: ClusterDescription): r
  */
 export function unpredicted(conditions: Conditions, nodes: number): readonly string[] {
   const ofParticipants = conditionsOfParticipants(nodes, conditions);
-  return nonDefaultConditions({ ...ofParticipants, leader: undefined, nodeTimeouts: [] }, nodes);
+  const covered = { leader: undefined, nodeTimeouts: [], candidateTimeout: null };
+  return nonDefaultConditions({ ...ofParticipants, ...covered }, nodes);
 }
 
 /** Explains why a leader-crash run on real nodes is not compared with a prediction. Null for all other runs. */

@@ -85,9 +85,6 @@ const CASES = {
   extraEntries: { value: '2:1', inFile: [2, 1], effect: 'unpredicted' },
 };
 
-/** The settings on which the entry points do not agree yet. */
-const KNOWN = ['candidateTimeout'];
-
 const REFUSED = 'refused';
 
 function flagsOf(settings) {
@@ -201,39 +198,36 @@ async function unlessRefused(answer) {
 }
 
 describe.each(SETTING_IDS)('the setting %s', (id) => {
-  (KNOWN.includes(id) ? it.fails : it)(
-    'gives the figures of predict at every entry point that takes it',
-    async () => {
-      useSmallSamples(200);
-      const { value, beside, inPredict, effect } = CASES[id];
-      const [without, settings] = [
-        { ...BASE, ...beside },
-        { ...BASE, ...beside, [id]: value },
-      ];
-      const asked =
-        { none: without, unpredicted: BASE }[effect] ?? (inPredict ? { ...BASE, ...inPredict } : settings);
-      const expected = await predicted(asked);
-      if (effect === undefined) expect(expected).not.toEqual(await predicted(inPredict ? BASE : without));
+  it('gives the figures of predict at every entry point that takes it', async () => {
+    useSmallSamples(200);
+    const { value, beside, inPredict, effect } = CASES[id];
+    const [without, settings] = [
+      { ...BASE, ...beside },
+      { ...BASE, ...beside, [id]: value },
+    ];
+    const asked =
+      { none: without, unpredicted: BASE }[effect] ?? (inPredict ? { ...BASE, ...inPredict } : settings);
+    const expected = await predicted(asked);
+    if (effect === undefined) expect(expected).not.toEqual(await predicted(inPredict ? BASE : without));
 
-      const answers = effect === undefined && !inPredict ? { advise: await advised(settings) } : {};
-      const { belongsTo, flag } = SETTINGS[id];
-      const engines = ['simulation', 'processes'].filter((engine) =>
-        belongsTo({ engine, kind: settings.kind ?? 'leader-crash' }),
-      );
-      for (const engine of engines) {
-        for (const [name, answerTo] of Object.entries(ENTRY_POINTS)) {
-          const answer = await unlessRefused(() => answerTo(settings, id, engine));
-          const needsFlag = name !== 'an experiment file' && name !== 'an axis of a sweep';
-          if (answer !== REFUSED || flag !== undefined || !needsFlag) answers[`${name}, ${engine}`] = answer;
-        }
+    const answers = effect === undefined && !inPredict ? { advise: await advised(settings) } : {};
+    const { belongsTo, flag } = SETTINGS[id];
+    const engines = ['simulation', 'processes'].filter((engine) =>
+      belongsTo({ engine, kind: settings.kind ?? 'leader-crash' }),
+    );
+    for (const engine of engines) {
+      for (const [name, answerTo] of Object.entries(ENTRY_POINTS)) {
+        const answer = await unlessRefused(() => answerTo(settings, id, engine));
+        const needsFlag = name !== 'an experiment file' && name !== 'an axis of a sweep';
+        if (answer !== REFUSED || flag !== undefined || !needsFlag) answers[`${name}, ${engine}`] = answer;
       }
-      const wrong = Object.entries(answers).filter(([name, answer]) => {
-        if (answer === REFUSED) return name !== 'advise';
-        if (effect === 'unpredicted') return answer.p50Ms === expected.p50Ms;
-        return Object.keys(answer).some((key) => answer[key] !== expected[key]);
-      });
-      expect(engines).not.toEqual([]);
-      expect(Object.fromEntries(wrong), `predict gives ${JSON.stringify(expected)}`).toEqual({});
-    },
-  );
+    }
+    const wrong = Object.entries(answers).filter(([name, answer]) => {
+      if (answer === REFUSED) return name !== 'advise';
+      if (effect === 'unpredicted') return answer.p50Ms === expected.p50Ms;
+      return Object.keys(answer).some((key) => answer[key] !== expected[key]);
+    });
+    expect(engines).not.toEqual([]);
+    expect(Object.fromEntries(wrong), `predict gives ${JSON.stringify(expected)}`).toEqual({});
+  });
 });
