@@ -182,7 +182,7 @@ const TABLE = [
     short: 'Spurious, calc.',
     name: 'calculated spurious elections',
     about:
-      'Expected elections against a leader that is alive and connected to a majority: the cost of short timeouts. Not counted in trials, but calculated from the settings, the stalls that the Advisor assumes and any that real nodes measured during the sweep.',
+      'Expected elections against a leader that is alive and connected to a majority: the cost of short timeouts. Not counted in trials, but calculated from the settings, the stalls and the write rate that the Advisor assumes, and any stalls that real nodes measured during the sweep.',
     unit: 'perDay',
     columns: ['calculated_spurious_per_day'],
     better: 'less',

@@ -1,9 +1,14 @@
 import { count } from '../basics/format';
+import { isNone } from '../delays/distribution';
+import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { precisionInWords } from '../experiment/precision';
+import { ASSUMED_WRITES_PER_SECOND } from '../predict/advice';
+import { describeExperiment } from '../predict/description';
 import { anyLossInWords, assumptionsInWords } from '../settings/assumptions';
 import { describeSettings, inSentence } from '../settings/describe';
 import { SETTINGS } from '../settings/settings';
 import { cellLossesInWords } from './fileLoss';
+import { cellExperiments } from './grid';
 import type { Sweep } from './sweep';
 
 type Fact = readonly [name: string, value: string];
@@ -30,7 +35,7 @@ export function baseFacts(sweep: Sweep): readonly Fact[] {
   return [...shared, ...losses, ['each cell stops', end]];
 }
 
-/** Returns the loss and the phrases of `assumptionsInWords` that hold in every cell of a sweep. */
+/** Returns the loss and the phrases of `assumptionsInWords` that hold in every cell, and any assumed write rate. */
 export function sweepAssumptions(sweep: Sweep): string[] {
   const { base, axes } = sweep;
   const varied = axes.map(({ parameter }) => SETTINGS[parameter].path);
@@ -38,7 +43,22 @@ export function sweepAssumptions(sweep: Sweep): string[] {
     ...pingLossFacts(sweep).map((fact) => fact.join(' ')),
     ...anyLossInWords(base.cluster, varied),
     ...assumptionsInWords(base, varied),
+    ...(assumesWriteRate(sweep)
+      ? [`${ASSUMED_WRITES_PER_SECOND} writes per second assumed without load`]
+      : []),
   ];
+}
+
+/** Whether any cell's calculated spurious elections depend on a rate of writes that nobody stated. */
+function assumesWriteRate(sweep: Sweep): boolean {
+  // A list of sweeps asks for each, and resolving the cells of a large one is slow.
+  if (isNone(sweep.base.environment.persist) && sweep.axes.every(({ parameter }) => parameter !== 'persist'))
+    return false;
+  return cellExperiments(sweep).some((cell) => {
+    if (cell === null || !cell.cluster.checkQuorum || !KIND_TRAITS[cell.kind].elects) return false;
+    const { assumed, persist } = describeExperiment(cell);
+    return assumed.writesPerSecond && !isNone(persist);
+  });
 }
 
 function pingLossFacts(sweep: Sweep): Fact[] {

@@ -42,6 +42,21 @@ describe('a heartbeat given as a percentage', () => {
   });
 });
 
+describe('a slow disk with CheckQuorum in a sweep', () => {
+  const FLAGS = '--engine simulation --trials 5 --persist lognormal:10:1 --vary latency=15';
+  const ASSUMED = '10 writes per second assumed';
+
+  it('deposes leaders at the write rate that predict assumes, and the result names that rate', async () => {
+    const out = await sweep(`${FLAGS} --check-quorum`);
+    expect(out).toMatch(/\b19 per day/);
+    expect(out).toContain(ASSUMED);
+  });
+
+  it.each(['', '--check-quorum --load 20'])('assumes no write rate with "%s"', async (flags) => {
+    expect(await sweep(`${FLAGS} ${flags}`)).not.toContain(ASSUMED);
+  });
+});
+
 describe('the node count of a sweep over sites', () => {
   it.each([
     ['{ nodes: 5 }', 'a+b+c@10', 5],
