@@ -8,7 +8,7 @@ import { addedDelayInWords, addedDelayOf } from '../predict/addedDelay';
 import { adviceOnDifference, type Agreement, type RunAgreement, type Verdict } from '../predict/agreement';
 import { remarksOnRun } from './machineRemarks';
 import { predictedPercent } from '../predict/predictedRate';
-import { caveatsInWords } from '../predict/caveatWords';
+import { cappedLoadInWords, caveatsInWords } from '../predict/caveatWords';
 import type { RateCaveats } from '../predict/rateCaveats';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
@@ -71,6 +71,7 @@ export function runBlocks(run: RunResult): Block[] {
     caveatBlocks(experiment, summary),
     downtimeTable(run),
     agreement === null ? text(whyNotCompared(experiment)) : agreementSection(agreement),
+    agreement && text(cappedLoadInWords({ ...experiment.cluster, system: experiment.system }), 'soft'),
     text([
       clean === trials
         ? null

@@ -43,7 +43,7 @@ export const MAX_LOSS = 0.5;
 export const FEWEST_NODES = 3;
 /**
  * Maximum simulated client load, commands per second. Commands reset the followers' timers as heartbeats do. A higher
- * load changes downtime by less than 5 ms and is slow to simulate.
+ * load is slow to simulate, and changes downtime by less than 5 ms unless messages are lost or overtaken.
  */
 export const MOST_LOAD = 200;
 

@@ -1,5 +1,9 @@
 import { percentTick, rangeInWords, threeDigits, type RangeMs } from '../basics/format';
+import { loadInWords } from '../cluster/load';
+import type { CommonSettings } from '../cluster/settings';
+import type { WantedCluster } from '../cluster/wantedCluster';
 import { USUAL_JITTER } from '../delays/jitter';
+import { asSimulated } from './description';
 import { splitVotesInWords } from './predictedRate';
 import type { OtherRate, RateCaveats } from './rateCaveats';
 
@@ -22,6 +26,13 @@ export function caveatsInWords({ withJitter, onOwnTicks }: RateCaveats, range: R
     );
   }
   return sentences;
+}
+
+/** Says which load a prediction simulates in place of a higher one or of closed-loop clients; null for any other. */
+export function cappedLoadInWords(cluster: CommonSettings & Pick<WantedCluster, 'system'>): string | null {
+  const { clientLoadPerSecond } = asSimulated(cluster);
+  if (cluster.system !== undefined || clientLoadPerSecond === cluster.clientLoadPerSecond) return null;
+  return `The prediction simulates ${clientLoadPerSecond} commands per second in place of ${loadInWords(cluster)}.`;
 }
 
 /** Formats the caveat on jitter for one line of the window. */

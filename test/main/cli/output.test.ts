@@ -172,6 +172,13 @@ describe('the summary beside the prediction', () => {
     expect(text.indexOf('Saved to')).toBeGreaterThan(text.indexOf('Split votes, all'));
   });
 
+  it('says if the prediction simulates less than the load', async () => {
+    const agreement = await agreementOfRun(run, withoutHurry);
+    const loaded = { ...EXPERIMENT, cluster: { ...EXPERIMENT.cluster, clientLoadPerSecond: 1500 } };
+    expect(summaryAsText(SUMMARY, loaded, agreement)).toContain('200 commands per second in place of 1500/s');
+    expect(summaryAsText(SUMMARY, EXPERIMENT, agreement)).not.toContain('in place of');
+  });
+
   it('warns that clean trials are a biased sample only where they beat the model', async () => {
     const slower = (await agreementOfRun(run, withoutHurry))!;
     const faster = { ...slower, clean: { ...slower.clean, direction: 'faster' as const } };

@@ -97,3 +97,23 @@ describe('candidates that wait far longer than followers', () => {
     expect(downtimeMs.p99 / 56_000).toBeCloseTo(1, 1);
   });
 });
+
+describe('a load above what a prediction simulates', () => {
+  const said = (flags) => raftLab(`predict --nodes 3 --latency 15 --trials 100 ${flags}`);
+
+  it.each([
+    ['--load 1500', 'out', '1500/s'],
+    ['--load 1500 --json', 'err', '1500/s'],
+    ['--load 1500 --node-timeout A=100-120', 'out', '1500/s'],
+    ['--clients 2', 'out', '2 clients'],
+  ])('is named with %s', async (flags, stream, stated) => {
+    useSmallSamples();
+    expect((await said(flags))[stream]).toContain(`simulates 200 commands per second in place of ${stated}`);
+  });
+
+  it.each(['--load 200', '--load 1500 --system etcd'])('is not claimed with %s', async (flags) => {
+    useSmallSamples();
+    const { code, out, err } = await said(flags);
+    expect([code, out + err]).toEqual([0, expect.not.stringContaining('in place of')]);
+  });
+});

@@ -84,6 +84,13 @@ it('Live marks a range that deposes healthy leaders only on a bad day as unstabl
   expect(card()).not.toContain('The minimum is raised');
 });
 
+it('the details name the load that is simulated in place of a higher one', async () => {
+  await live({ clientLoadPerSecond: 1500 }, []);
+  expect(document.querySelector('[aria-label="Predicted and measured"]').textContent).toContain(
+    '200 commands per second in place of 1500/s',
+  );
+});
+
 it.each([0, 100])(
   'with %i commands per second, the figure and the recommendation quote one p99',
   async (load) => {

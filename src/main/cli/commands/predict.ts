@@ -9,6 +9,7 @@ import { LabError } from '../../../shared/basics/errors';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 import { ASSUMED_CONDITIONS, clusterQuestion, resolveInputs } from '../../../shared/predict/adviceInputs';
 import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
+import { cappedLoadInWords } from '../../../shared/predict/caveatWords';
 import { describeCluster, type ClusterDescription } from '../../../shared/predict/description';
 import {
   PREDICTED_ELECTIONS,
@@ -72,6 +73,9 @@ const SIMULATED_FLAGS = {
   ...grouped('Cluster', { nodeTimeout, candidateTimeout, leader, down }),
   ...grouped('Disk and timing', { stall }),
 };
+
+const FULL_LOAD =
+  'With loss or jitter, the downtime can differ. To simulate the full load, use measure --engine simulation.';
 
 export const predict = command({
   takes: nothing,
@@ -143,7 +147,9 @@ export const predict = command({
     const withheld = withheldIn(question, id, modelled?.setting.elections);
     const isAnswered = withheld.length > 0 || recommendation !== null;
     const warnings = isAnswered ? withheld : weaknessIn(question, rules);
-    if (flags.json) for (const sentence of warnings) note(sentence);
+    const onLoad = id === undefined && prediction.simulated && cappedLoadInWords(cluster);
+    const loadCaveats = onLoad ? [`${onLoad} ${FULL_LOAD}`] : [];
+    if (flags.json) for (const sentence of [...warnings, ...loadCaveats]) note(sentence);
     if (id === undefined) noteWarnings(cluster, recommendation);
     print(
       (flags.json ? predictionAsJson : predictionAsText)(
@@ -156,6 +162,7 @@ export const predict = command({
           warnings,
           typed: new Set(texts.keys()),
           caveats,
+          loadCaveats,
         },
         recommendation,
       ),

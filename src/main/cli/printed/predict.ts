@@ -58,6 +58,8 @@ interface Asked extends PredictQuestion {
   /** The keys of the flags that were given. */
   readonly typed: ReadonlySet<string>;
   readonly caveats: RateCaveats;
+  /** How the simulated load differs from the stated one, if it does. */
+  readonly loadCaveats: readonly string[];
   /** The warning on these timeouts, and its remedy, if any. */
   readonly warnings: readonly string[];
 }
@@ -93,11 +95,15 @@ export function predictionAsText(
             facts(
               winRows(predictedWins(prediction.simulated, asked), `Who wins at ${rangeInWords(settings)}`),
             ),
-            text(caveatsInWords(asked.caveats, settings), 'warn'),
+            caveatBlocks(asked),
           ]),
           text(basisOf(prediction, asked, recommendation), 'soft'),
         ],
   ]);
+}
+
+function caveatBlocks({ caveats, loadCaveats, settings }: Asked): Block[] {
+  return text([...loadCaveats, ...caveatsInWords(caveats, settings)], 'warn');
 }
 
 /** Returns the sentences that say what a recommendation's figures rest on. */
@@ -139,7 +145,7 @@ function figureBlocks({ theory, assumptions, simulated, spurious }: Prediction, 
   return blocksOf(
     system !== undefined && facts(notes('Assumes', assumptions)),
     simulated !== null && simulatedSection(simulated, asked),
-    text(caveatsInWords(asked.caveats, asked.settings), 'warn'),
+    caveatBlocks(asked),
     system === undefined &&
       simulated === null &&
       section(

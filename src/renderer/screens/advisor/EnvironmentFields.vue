@@ -206,7 +206,7 @@ const unusedTails = computed(() =>
       :min="0"
       :max="MOST_LOAD"
       :step="1"
-      :tip="`Commands reset the followers’ timers, so a crash is noticed later. More than ${MOST_LOAD} per second change little.`"
+      :tip="`Commands reset the followers’ timers, so a crash is noticed later. A prediction simulates at most ${MOST_LOAD} per second.`"
       @update:model-value="load = $event"
     />
     <NumberField

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { facts, numbers, text } from '../../../shared/blocks/blocks';
 import { agreementSection } from '../../../shared/blocks/runBlocks';
+import { cappedLoadInWords } from '../../../shared/predict/caveatWords';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { duration, UNKNOWN } from '../../basics/format';
 import { usePredictionStore } from '../../state/subject/predictionStore';
@@ -44,7 +45,7 @@ const blocks = computed(() => {
       ],
       predicted !== UNKNOWN && [{ text: 'stalls', isMinor: true }, stalls],
     ]),
-    text(shown.whyNone, 'soft'),
+    text(shown.whyNone ?? cappedLoadInWords(tuning.wanted), 'soft'),
     agreement.value && agreementSection(agreement.value),
   ];
 });
