@@ -3,7 +3,7 @@ import { splitProbability } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
 import { linkDelays, runningNodes } from '../../shared/delays/places';
 import { majorityOf } from '../../shared/basics/ids';
-import { MAX_LOSS, withTimeouts, type Pace } from '../../shared/predict/advice';
+import { MAX_LOSS, withTimeouts, type MinAndHeartbeat } from '../../shared/predict/advice';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../shared/results/rangeRule';
 import { RangeSample, STAGES } from './rangeSample';
@@ -28,8 +28,8 @@ export function isFragile(cluster: ClusterDescription): boolean {
 }
 
 /** Returns the width below which ranges with this minimum and heartbeat are fragile, ms. It is at most the minimum. */
-export function fragileWidthMs(pace: Pace, cluster: ClusterDescription): number {
-  const { minMs, heartbeatMs } = pace;
+export function fragileWidthMs(timing: MinAndHeartbeat, cluster: ClusterDescription): number {
+  const { minMs, heartbeatMs } = timing;
   const fails = (widthMs: number): boolean =>
     failsOnBadDay(withTimeouts(cluster, { minMs, maxMs: minMs + widthMs, heartbeatMs }));
   if (heartbeatMs > minMs || fails(minMs)) return minMs;

@@ -10,7 +10,7 @@ import type { CurveLine, CurveRequest, CurveSample } from '../../shared/predict/
 import { describeCluster } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
-import { isSamePace } from '../../shared/predict/sameSetting';
+import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
 import { asSystemHasThem } from '../../shared/systems/measured';
 import { electionRules } from './electionRules';
 import { crashesIfAny, failoverEnvironment, USUAL_SAMPLE } from './predictedCrashes';
@@ -74,8 +74,8 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
     const varied = withTimeouts(cluster, timeouts);
     return sampleOf(timeouts, crashesIfAny(varied), shownFigures(varied).splitVotes);
   };
-  const pace = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
-  const key = JSON.stringify(withTimeouts(cluster, withWidth(pace, 0)));
+  const timing = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
+  const key = JSON.stringify(withTimeouts(cluster, withWidth(timing, 0)));
   const { full, sketched } = cached(curves, key, () => ({ full: new Map(), sketched: new Map() }));
   const samples = isSketch ? sketched : full;
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
@@ -93,13 +93,13 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
     );
   };
 
-  const isOnCurve = isSamePace(current, pace);
+  const isOnCurve = isSameMinAndHeartbeat(current, timing);
   const marked = isOnCurve && current.maxMs !== recommended.maxMs ? [current, recommended] : [recommended];
   // The failover model needs a leader that lasts until its crash, and that each follower has heard from.
   const all =
-    settings.loss > MAX_LOSS || pace.heartbeatMs > (isPerNode ? shortestRange(settings) : pace).minMs
+    settings.loss > MAX_LOSS || timing.heartbeatMs > (isPerNode ? shortestRange(settings) : timing).minMs
       ? []
-      : model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
+      : model.widths(timing).map((widthMs) => withWidth(timing, widthMs));
   const endMs = Math.max(untilMs, recommended.maxMs);
   const shown = all
     .slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length)

@@ -16,7 +16,7 @@ import { asSimulated, describeCluster, type ClusterDescription } from '../../sha
 import { TAIL_SHARE, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { electionRules } from './electionRules';
 import { Hardships } from './hardships';
-import { minimumsFrom } from './paces';
+import { minimumsFrom } from './timingsToTry';
 import { failoverEnvironment } from './predictedCrashes';
 import { simulateFailovers } from './simulateFailovers';
 

@@ -9,7 +9,7 @@ import {
   HEADROOM,
   withTimeouts,
   type Outlook,
-  type Pace,
+  type MinAndHeartbeat,
   type SpuriousRate,
   type Timeouts,
 } from '../../shared/predict/advice';
@@ -43,7 +43,7 @@ const CAUTION = 1;
 /** The count of simulated split votes below which the formula's rate serves as a lower bound. */
 const FEW_SPLITS = 20;
 
-export function withWidth({ minMs, heartbeatMs }: Pace, widthMs: number): Timeouts {
+export function withWidth({ minMs, heartbeatMs }: MinAndHeartbeat, widthMs: number): Timeouts {
   return { minMs, maxMs: Number((minMs + widthMs).toPrecision(12)), heartbeatMs };
 }
 
@@ -84,7 +84,7 @@ export class RangeModel {
   }
 
   /** Returns the range widths to try, ascending in roughly geometric steps. Each gives a round maximum timeout. */
-  widths({ minMs }: Pace): readonly number[] {
+  widths({ minMs }: MinAndHeartbeat): readonly number[] {
     const steps = roundBetween(Math.max(1, this.#contentionMs, minMs / 100) / 4, MAX_TIMEOUT_MS, [1, 2, 5]);
     return steps.flatMap((stepMs, i) => {
       const endMs = Math.min(4 * (steps[i + 1] ?? Infinity), MAX_TIMEOUT_MS - minMs + 1e-6);
@@ -101,18 +101,18 @@ export class RangeModel {
    *
    * @param fromMs the narrowest width that takes part
    */
-  contenders(pace: Pace, size: number, fromMs = pace.minMs): readonly RangeResult[] {
-    const all = this.widths(pace);
+  contenders(timing: MinAndHeartbeat, size: number, fromMs = timing.minMs): readonly RangeResult[] {
+    const all = this.widths(timing);
     const wide = all.filter((widthMs) => widthMs >= fromMs);
     // Twice a very long minimum is beyond the longest timeout.
     const allowed: readonly number[] = wide.length > 0 ? wide : all.slice(-1);
     const earlier = STAGES.filter((stage) => stage < size || stage === ROUGH);
-    const widths = earlier.reduce((left, stage) => this.#notRuledOut(pace, left, stage), allowed);
+    const widths = earlier.reduce((left, stage) => this.#notRuledOut(timing, left, stage), allowed);
     const hopedMs = (widthMs: number): number =>
-      this.estimate(withWidth(pace, widthMs), earlier.at(-1) ?? size).p99AtMs(-CAUTION);
+      this.estimate(withWidth(timing, widthMs), earlier.at(-1) ?? size).p99AtMs(-CAUTION);
     const results: RangeResult[] = [];
     const add = (widthMs: number, errors = CAUTION): void => {
-      const timeouts = withWidth(pace, widthMs);
+      const timeouts = withWidth(timing, widthMs);
       const p99Ms = this.estimate(timeouts, size).p99AtMs(errors);
       results.push({ widthMs, p99Ms, splitVotes: this.splitShare(timeouts, size) });
     };
@@ -134,18 +134,18 @@ export class RangeModel {
     return results;
   }
 
-  fragileWidthMs(pace: Pace): number {
-    const key = [pace.minMs, pace.heartbeatMs].join();
-    return cached(this.#fragileWidthsMs, key, () => fragileWidthMs(pace, this.cluster));
+  fragileWidthMs(timing: MinAndHeartbeat): number {
+    const key = [timing.minMs, timing.heartbeatMs].join();
+    return cached(this.#fragileWidthsMs, key, () => fragileWidthMs(timing, this.cluster));
   }
 
-  #notRuledOut(pace: Pace, widths: readonly number[], size: number): readonly number[] {
+  #notRuledOut(timing: MinAndHeartbeat, widths: readonly number[], size: number): readonly number[] {
     const p99AtMs = (widthMs: number, errors: number) =>
-      this.estimate(withWidth(pace, widthMs), size).p99AtMs(errors);
+      this.estimate(withWidth(timing, widthMs), size).p99AtMs(errors);
     let boundMs = Infinity;
     return widths
       .filter((widthMs) => {
-        if (this.leastP99Ms(pace, widthMs) > boundMs) return false;
+        if (this.leastP99Ms(timing, widthMs) > boundMs) return false;
         boundMs = Math.min(boundMs, SAME_P99 * p99AtMs(widthMs, RULED_OUT));
         return true;
       })
@@ -153,7 +153,7 @@ export class RangeModel {
   }
 
   /** Returns a lower bound on p99 downtime without simulating: no failover ends before the first follower times out. */
-  leastP99Ms({ minMs, heartbeatMs }: Pace, widthMs: number): number {
+  leastP99Ms({ minMs, heartbeatMs }: MinAndHeartbeat, widthMs: number): number {
     return minMs - heartbeatMs + (1 - 0.01 ** (1 / (this.cluster.nodes - 1))) * widthMs;
   }
 

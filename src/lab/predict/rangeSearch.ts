@@ -9,7 +9,7 @@ import {
   room,
   type AdviceGoal,
   type AdvicePoint,
-  type Pace,
+  type MinAndHeartbeat,
   type Timeouts,
 } from '../../shared/predict/advice';
 import {
@@ -19,9 +19,9 @@ import {
   type Concession,
   type Weakness,
 } from '../../shared/predict/hardship';
-import { isSamePace } from '../../shared/predict/sameSetting';
+import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
 import { isNarrow, preferredRange, type RangeResult } from '../../shared/results/rangeRule';
-import { minimumsFrom, pacesAt } from './paces';
+import { minimumsFrom, timingsToTry } from './timingsToTry';
 import { withWidth, type RangeModel } from './rangeModel';
 import { FINE, ROUGH } from './rangeSample';
 
@@ -65,9 +65,9 @@ export class RangeSearch {
   /** The preferred timeouts; null if no range elects a leader after 99% of crashes. */
   best(): Choice | null {
     const { model, current, goal } = this;
-    const paces = this.#pacesFromCurrent();
-    const calmest = paces.at(-1) ?? { minMs: MAX_TIMEOUT_MS / 2, heartbeatMs: MAX_TIMEOUT_MS / 4 };
-    const usual = this.#steadiest(paces, FINE) ?? this.#choose(calmest, FINE);
+    const timings = this.#timingsFromCurrent();
+    const calmest = timings.at(-1) ?? { minMs: MAX_TIMEOUT_MS / 2, heartbeatMs: MAX_TIMEOUT_MS / 4 };
+    const usual = this.#steadiest(timings, FINE) ?? this.#choose(calmest, FINE);
     const isLimited = goal.p99DowntimeMs < Infinity && usual !== null && !usual.point.feasible;
     if (!isLimited) return usual;
     // Headroom yields to a downtime goal, as in the advice for a system.
@@ -85,11 +85,11 @@ export class RangeSearch {
    * them which is stable on a usual day. Null if the usual day alone decided.
    */
   decidingWeakness(chosen: Timeouts): Weakness | null {
-    const paces = this.#pacesFromCurrent();
-    const at = paces.findIndex((pace) => isSamePace(pace, chosen));
-    const passed = paces
+    const timings = this.#timingsFromCurrent();
+    const at = timings.findIndex((timing) => isSameMinAndHeartbeat(timing, chosen));
+    const passed = timings
       .slice(0, Math.max(0, at))
-      .map((pace) => withWidth(pace, chosen.maxMs - chosen.minMs));
+      .map((timing) => withWidth(timing, chosen.maxMs - chosen.minMs));
     const last = [this.current, ...passed].findLast(
       (timeouts) => timeouts.minMs >= this.model.shortestMinMs && this.#isUsuallyStable(timeouts),
     );
@@ -119,50 +119,50 @@ export class RangeSearch {
     return { ...timeouts, outlook, feasible };
   }
 
-  #pacesFromCurrent(): Pace[] {
+  #timingsFromCurrent(): MinAndHeartbeat[] {
     return minimumsFrom(this.current.minMs)
       .filter((ms) => ms >= this.model.shortestMinMs)
-      .flatMap((ms) => this.#paces(ms));
+      .flatMap((ms) => this.#timings(ms));
   }
 
-  #paces(minMs: number): Pace[] {
+  #timings(minMs: number): MinAndHeartbeat[] {
     const { current, goal, model } = this;
     const limitMs = (1000 * (model.cluster.nodes - 1)) / (goal.heartbeatsPerSecond ?? Infinity);
-    return pacesAt(minMs, current, limitMs);
+    return timingsToTry(minMs, current, limitMs);
   }
 
   #isUsuallyStable(timeouts: Timeouts): boolean {
     const { current, goal, model } = this;
-    const margin = isSamePace(timeouts, current) || timeouts.minMs < current.minMs ? 1 : MARGIN;
+    const margin = isSameMinAndHeartbeat(timeouts, current) || timeouts.minMs < current.minMs ? 1 : MARGIN;
     return model.spurious(timeouts).perDay <= margin * goal.spuriousPerDay && this.hasHeadroom(timeouts);
   }
 
-  /** Like `#firstStable`, and gives up each hardship in turn only if no pace holds there. */
-  #steadiest(paces: readonly Pace[], size: number): Choice | null {
+  /** Like `#firstStable`, and gives up each hardship in turn only if no timing holds there. */
+  #steadiest(timings: readonly MinAndHeartbeat[], size: number): Choice | null {
     for (const concession of CONCESSIONS) {
-      const choice = this.#firstStable(paces, size, concession);
+      const choice = this.#firstStable(timings, size, concession);
       if (choice !== null) return choice;
     }
     return null;
   }
 
   /**
-   * Returns the choice for the first pace (minimum timeout and heartbeat interval) that keeps a leader stable, or null.
-   * Spurious elections depend on the range's width, and the width on the pace, so the two are iterated in turn. Small
-   * samples come first, as most paces are discarded.
+   * Returns the choice for the first minimum timeout and heartbeat interval that keep a leader stable, or null.
+   * Spurious elections depend on the range's width, and the width on the timing, so the two are iterated in turn. Small
+   * samples come first, as most timings are discarded.
    */
-  #firstStable(paces: readonly Pace[], size: number, concession: Concession): Choice | null {
+  #firstStable(timings: readonly MinAndHeartbeat[], size: number, concession: Concession): Choice | null {
     const isStable = (timeouts: Timeouts): boolean =>
       this.model.survivesHardships(timeouts, this.goal.spuriousPerDay, concession) &&
       this.#isUsuallyStable(timeouts);
     let stage = ROUGH;
     for (let at = 0; at >= 0;) {
-      const pace = paces[at];
-      const choice = pace === undefined ? null : this.#choose(pace, stage);
+      const timing = timings[at];
+      const choice = timing === undefined ? null : this.#choose(timing, stage);
       if (choice === null) return null;
       const widthMs = choice.point.maxMs - choice.point.minMs;
       const from = at;
-      at = paces.findIndex((other, i) => i >= from && isStable(withWidth(other, widthMs)));
+      at = timings.findIndex((other, i) => i >= from && isStable(withWidth(other, widthMs)));
       if (at === from && stage === size) return choice;
       if (at === from) stage = size;
     }
@@ -180,37 +180,41 @@ export class RangeSearch {
     let nearest = usual;
     for (const minMs of roundBetween(model.shortestMinMs, usual.point.minMs).reverse()) {
       if (minMs === usual.point.minMs) continue;
-      const rough = this.#steadiest(this.#paces(minMs), ROUGH);
+      const rough = this.#steadiest(this.#timings(minMs), ROUGH);
       if (rough === null) break;
       const mayFit = rough.lowestP99Ms <= ROUGH_ERROR * goal.p99DowntimeMs && shortfall(rough) < Math.log(2);
-      const choice = mayFit ? this.#steadiest(this.#paces(minMs), FINE) : rough;
+      const choice = mayFit ? this.#steadiest(this.#timings(minMs), FINE) : rough;
       if (mayFit && choice?.point.feasible === true) return choice;
       const keepsSites = choice !== null && isWithin('bad-day', this.weaknessesOf(choice.point));
       if (keepsSites && shortfall(choice) < shortfall(nearest)) nearest = choice;
     }
-    return (nearest === usual ? null : this.#steadiest(this.#paces(nearest.point.minMs), FINE)) ?? usual;
+    return (nearest === usual ? null : this.#steadiest(this.#timings(nearest.point.minMs), FINE)) ?? usual;
   }
 
-  #choose(pace: Pace, size: number): Choice | null {
+  #choose(timing: MinAndHeartbeat, size: number): Choice | null {
     const { model, goal, current } = this;
     // Narrowing a range can prolong its very slowest failovers, so only a range that is narrow already may stay so.
     const mayBeNarrow = isNarrow(current.minMs, current.maxMs - current.minMs);
-    const contenders = model.contenders(pace, size, mayBeNarrow ? model.fragileWidthMs(pace) : pace.minMs);
+    const contenders = model.contenders(
+      timing,
+      size,
+      mayBeNarrow ? model.fragileWidthMs(timing) : timing.minMs,
+    );
     const best = preferredRange(contenders);
     if (best === undefined) return null;
-    const at = (widthMs: number): Timeouts => withWidth(pace, widthMs);
+    const at = (widthMs: number): Timeouts => withWidth(timing, widthMs);
     const preferred = this.point(at(best.widthMs), size);
-    const neededMs = this.#widthForSplitLimit(pace, best.widthMs, size);
+    const neededMs = this.#widthForSplitLimit(timing, best.widthMs, size);
     const p99Of = ({ widthMs }: RangeResult): number => model.p99Ms(at(widthMs), size);
     const choice = { preferred, lowestP99Ms: Math.min(...contenders.map(p99Of)), forSplitLimit: null };
     if (goal.p99DowntimeMs < Infinity) {
       const isFast = (widthMs: number): boolean =>
         model.cautiousP99Ms(at(widthMs), ROUGH) <= 2 * goal.p99DowntimeMs &&
         model.cautiousP99Ms(at(widthMs), size) <= goal.p99DowntimeMs;
-      const all = isFast(best.widthMs) ? contenders : model.contenders(pace, size, 0);
+      const all = isFast(best.widthMs) ? contenders : model.contenders(timing, size, 0);
       const lowest = all.reduce((a, b) => (b.p99Ms < a.p99Ms ? b : a), best);
       const widthMs =
-        model.widths(pace).findLast((ms) => ms >= lowest.widthMs && ms <= neededMs && isFast(ms)) ??
+        model.widths(timing).findLast((ms) => ms >= lowest.widthMs && ms <= neededMs && isFast(ms)) ??
         lowest.widthMs;
       return { ...choice, lowestP99Ms: p99Of(lowest), point: this.point(at(widthMs), size) };
     }
@@ -223,15 +227,15 @@ export class RangeSearch {
    * Returns the narrowest candidate width of at least `fromMs` that meets the split vote limit, with a margin if
    * possible, or `fromMs` if none does. Widths that cannot meet the downtime goal are skipped.
    */
-  #widthForSplitLimit(pace: Pace, fromMs: number, size: number): number {
+  #widthForSplitLimit(timing: MinAndHeartbeat, fromMs: number, size: number): number {
     const { model, goal } = this;
     if (goal.splitVotes === Infinity) return fromMs;
     const widths = model
-      .widths(pace)
-      .filter((ms) => ms >= fromMs && model.leastP99Ms(pace, ms) <= goal.p99DowntimeMs);
+      .widths(timing)
+      .filter((ms) => ms >= fromMs && model.leastP99Ms(timing, ms) <= goal.p99DowntimeMs);
     for (const share of [MARGIN * goal.splitVotes, goal.splitVotes]) {
       const isEnough = (widthMs: number): boolean =>
-        model.splitsAtMost(withWidth(pace, widthMs), share, size);
+        model.splitsAtMost(withWidth(timing, widthMs), share, size);
       if (isEnough(fromMs)) return fromMs;
       // Check the widest range first: message loss splits some votes at any width.
       if (isEnough(widths.at(-1) ?? fromMs)) return widths.find(isEnough) ?? fromMs;

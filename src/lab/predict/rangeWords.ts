@@ -91,7 +91,7 @@ export function recommendationInWords(
   return {
     ...tradeOf(trade(finding)),
     warnings: [...givenUp(finding), ...warnings(finding)],
-    why: [...whyPace(finding), whyWidth(finding)],
+    why: [...whyMinAndHeartbeat(finding), whyWidth(finding)],
   };
 }
 
@@ -234,7 +234,7 @@ function priceInWords(goal: AdviceGoal, { outlook }: AdvicePoint, needed: Advice
   return `Staying safely below ${percentTick(goal.splitVotes)} split votes takes ${rangeInWords(needed)}, which raises the p99 downtime from ${duration(outlook.p99DowntimeMs)} to ${duration(needed.outlook.p99DowntimeMs)}.`;
 }
 
-function whyPace(finding: Finding): string[] {
+function whyMinAndHeartbeat(finding: Finding): string[] {
   const { goal, current, recommended, shortestMinMs, lacksHeadroom, areStallsAssumed } = finding;
   const { deciding } = finding.weaknesses;
   const { minMs, heartbeatMs } = recommended;

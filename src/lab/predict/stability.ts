@@ -7,7 +7,7 @@ import {
   MAX_LOSS,
   timeoutsOf,
   withTimeouts,
-  type Pace,
+  type MinAndHeartbeat,
 } from '../../shared/predict/advice';
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
 import type { Weakness } from '../../shared/predict/hardship';
@@ -17,7 +17,7 @@ import { stabilityRules } from './electionRules';
 import { spuriousRate } from './expectedSpurious';
 import { isFragile } from './fragility';
 import { Hardships, systemHardships } from './hardships';
-import { minimumsFrom, pacesAt } from './paces';
+import { minimumsFrom, timingsToTry } from './timingsToTry';
 import { usualVoteMs, withWidth } from './rangeModel';
 import { SpuriousRates } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
@@ -67,22 +67,26 @@ function isCalmOnUsualDay(cluster: ClusterDescription, rules: ElectionRules): bo
   return (spuriousRate(cluster, rules)?.perDay ?? Infinity) <= DEFAULT_GOAL.spuriousPerDay;
 }
 
-/** Returns the nearest other pace that is stable with this range's width, or from twice its minimum if that is wider. */
-function remedyFor(cluster: ClusterDescription, hardships: Hardships): Pace | undefined {
+/** Returns the nearest other minimum and heartbeat that are stable at this width, or at the minimum if that is more. */
+function remedyFor(cluster: ClusterDescription, hardships: Hardships): MinAndHeartbeat | undefined {
   const timeouts = timeoutsOf(cluster);
   const { minMs, maxMs, heartbeatMs } = timeouts;
   const usual = new SpuriousRates(cluster);
-  const holds = (pace: Pace | undefined): boolean => {
-    if (pace === undefined) return false;
-    const rules = stabilityRules(withTimeouts(cluster, withWidth(pace, Math.max(pace.minMs, maxMs - minMs))));
+  const holds = (timing: MinAndHeartbeat | undefined): boolean => {
+    if (timing === undefined) return false;
+    const rules = stabilityRules(
+      withTimeouts(cluster, withWidth(timing, Math.max(timing.minMs, maxMs - minMs))),
+    );
     return hardships.areSurvived(rules) && usual.rate(rules).perDay <= DEFAULT_GOAL.spuriousPerDay;
   };
   return (
     minimumsFrom(minMs)
       .filter((ms) => ms >= usualVoteMs(cluster))
-      .map((ms) => pacesAt(ms, timeouts).filter((pace) => ms > minMs || pace.heartbeatMs < heartbeatMs))
+      .map((ms) =>
+        timingsToTry(ms, timeouts).filter((timing) => ms > minMs || timing.heartbeatMs < heartbeatMs),
+      )
       // The shortest heartbeat is the steadiest, so one calculation rules out a minimum.
-      .find((paces) => holds(paces.at(-1)))
+      .find((timings) => holds(timings.at(-1)))
       ?.find(holds)
   );
 }

@@ -96,7 +96,7 @@ export const timeoutsSchema = z
 export type Timeouts = z.infer<typeof timeoutsSchema>;
 
 /** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
-export type Pace = Omit<Timeouts, 'maxMs'>;
+export type MinAndHeartbeat = Omit<Timeouts, 'maxMs'>;
 
 export function timeoutsOf({
   electionTimeoutMinMs,

@@ -1,6 +1,6 @@
-import type { Pace, Timeouts } from './advice';
+import type { MinAndHeartbeat, Timeouts } from './advice';
 
-export function isSamePace(a: Pace, b: Pace): boolean {
+export function isSameMinAndHeartbeat(a: MinAndHeartbeat, b: MinAndHeartbeat): boolean {
   return a.minMs === b.minMs && a.heartbeatMs === b.heartbeatMs;
 }
 
@@ -10,5 +10,5 @@ export function isSameRange(a: Timeouts, b: Timeouts): boolean {
 
 /** Compares the range and the heartbeat, and ignores any figures that come with them. */
 export function isSameSetting(a: Timeouts, b: Timeouts): boolean {
-  return isSameRange(a, b) && isSamePace(a, b);
+  return isSameRange(a, b) && isSameMinAndHeartbeat(a, b);
 }

@@ -1,4 +1,4 @@
-import type { Pace } from './advice';
+import type { MinAndHeartbeat } from './advice';
 import { hardshipsInWords, type Hardship } from './hardship';
 
 /** A timeout range's tolerance of pauses and slow writes. It is calculated, because leader crashes cannot show it. */
@@ -13,7 +13,7 @@ export interface Stability {
   /** The first hardship under which the range is unstable. Undefined if it is stable, or unstable on a usual day. */
   readonly hardship?: Hardship | undefined;
   /** The nearest minimum and heartbeat that are stable. Set only for an unstable range of the built-in nodes. */
-  readonly remedy?: Pace | undefined;
+  readonly remedy?: MinAndHeartbeat | undefined;
   /** See `FRAGILE_SPLITS`. Never true for another system, whose width is not a setting. */
   readonly isFragile: boolean;
 }

@@ -94,11 +94,11 @@ export const useCurveStore = defineStore('curve', () => {
       predicted.current.value ?? sketch.current.value ?? (sketch.recent.value === null ? [] : last),
   );
   /** The minimum and heartbeat of the curve. */
-  const pace = computed(() => line.value[0] ?? recommended.value ?? current.value);
+  const timing = computed(() => line.value[0] ?? recommended.value ?? current.value);
   const fragileUntilMs = (minMs: number): number =>
     minMs + Math.min(minMs, recommendation.recent?.fragileWidthMs ?? 0);
   const isOnCurve = ({ minMs, heartbeatMs }: Timeouts): boolean =>
-    heartbeatMs === pace.value.heartbeatMs && (tuning.system !== undefined || minMs === pace.value.minMs);
+    heartbeatMs === timing.value.heartbeatMs && (tuning.system !== undefined || minMs === timing.value.minMs);
   const points = computed<Pool[]>((last) =>
     share(
       last,
@@ -145,7 +145,7 @@ export const useCurveStore = defineStore('curve', () => {
 
   async function measureSeries(): Promise<void> {
     const { crash, fast, values, trials } = series.value;
-    const { minMs, heartbeatMs } = pace.value;
+    const { minMs, heartbeatMs } = timing.value;
     const maxMs = Math.max(current.value.maxMs, minMs);
     const own = tuning.healthy.settings;
     const settings = axis.value === MAXIMUM ? withTimeouts(own, { minMs, maxMs, heartbeatMs }) : own;
@@ -178,7 +178,7 @@ export const useCurveStore = defineStore('curve', () => {
     advised,
     endMs,
     line,
-    pace,
+    timing,
     points,
     isOnCurve,
     fragileUntilMs,

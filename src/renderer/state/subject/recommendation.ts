@@ -11,7 +11,7 @@ import { JITTER } from '../../../shared/predict/caveatWords';
 import { describeCluster } from '../../../shared/predict/description';
 import type { Hardship } from '../../../shared/predict/hardship';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
-import { isSamePace } from '../../../shared/predict/sameSetting';
+import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
@@ -54,8 +54,8 @@ export async function builtInRecommendation(
     });
   const { lead, effect, proviso } = tradeParts;
   const settingsAt = (timeouts: Timeouts) => withTimeouts(settings, timeouts);
-  const changesPace = !isSamePace(recommended, current);
-  const needsReason = changesPace || recommended.maxMs - recommended.minMs < fragileWidthMs;
+  const changesTiming = !isSameMinAndHeartbeat(recommended, current);
+  const needsReason = changesTiming || recommended.maxMs - recommended.minMs < fragileWidthMs;
   return {
     settings: settingsAt(recommended),
     outlook: recommended.outlook,
@@ -63,7 +63,7 @@ export async function builtInRecommendation(
     fragileWidthMs: fragileWidthMs < recommended.minMs ? fragileWidthMs : Infinity,
     warnings,
     verdict:
-      changesPace || recommended.maxMs !== current.maxMs
+      changesTiming || recommended.maxMs !== current.maxMs
         ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
         : { headline: lead, why: asSentence(effect) },
     proviso: hardship === null ? proviso : ASSUMED[hardship.kind],

@@ -37,14 +37,14 @@ const isAxisInHeading = computed(
 
 const axis = computed(() => curve.axis ?? MAXIMUM);
 const chart = computed(() => {
-  const { endMs, line, points, pace } = curve;
+  const { endMs, line, points, timing } = curve;
   const onCurve = (range: Timeouts | null) => (range !== null && curve.isOnCurve(range) ? range : null);
   return curveFigure({
     ...{
       axis: axis.value,
       endMs,
-      minMs: pace.minMs,
-      fragileUntilMs: curve.fragileUntilMs(pace.minMs),
+      minMs: timing.minMs,
+      fragileUntilMs: curve.fragileUntilMs(timing.minMs),
       line,
       points,
     },
@@ -56,7 +56,7 @@ const chart = computed(() => {
 });
 /** The settings that the curve holds constant, as far as a reader could mistake them. */
 const held = computed(() => {
-  const { minMs, heartbeatMs } = curve.pace;
+  const { minMs, heartbeatMs } = curve.timing;
   return [
     ...(axis.value.hasOwnMaximum ? [`a minimum of ${minMs} ms`] : []),
     ...(heartbeatMs === curve.current.heartbeatMs ? [] : [`a heartbeat of ${heartbeatMs} ms`]),

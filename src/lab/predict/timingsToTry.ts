@@ -1,6 +1,6 @@
 import { roundBetween } from '../../shared/basics/roundNumbers';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
-import type { Pace } from '../../shared/predict/advice';
+import type { MinAndHeartbeat } from '../../shared/predict/advice';
 
 /** This file lists the minimum timeouts and heartbeat intervals to try instead of the current ones. */
 
@@ -23,7 +23,7 @@ export function minimumsFrom(minMs: number): number[] {
  *
  * @param limitMs the shortest interval that a limit on heartbeats allows
  */
-export function pacesAt(minMs: number, current: Pace, limitMs = 0): Pace[] {
+export function timingsToTry(minMs: number, current: MinAndHeartbeat, limitMs = 0): MinAndHeartbeat[] {
   const floorMs = Math.max(SHORTEST_HEARTBEAT_MS, limitMs);
   const firstMs = firstHeartbeatMs(minMs, current);
   const leastMs = leastHeartbeatMs(minMs);
@@ -41,7 +41,7 @@ export function pacesAt(minMs: number, current: Pace, limitMs = 0): Pace[] {
 }
 
 /** A heartbeat that suited only the rejected minimum grows with the new one. One that was frequent by choice stays. */
-function firstHeartbeatMs(minMs: number, current: Pace): number {
+function firstHeartbeatMs(minMs: number, current: MinAndHeartbeat): number {
   const { heartbeatMs } = current;
   if (minMs < current.minMs) return roundDown((heartbeatMs * minMs) / current.minMs);
   const isOutgrown = heartbeatMs >= leastHeartbeatMs(current.minMs) && heartbeatMs < leastHeartbeatMs(minMs);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { pacesAt } from '../../../src/lab/predict/paces';
+import { timingsToTry } from '../../../src/lab/predict/timingsToTry';
 
 const heartbeatsAt = (newMs, minMs, heartbeatMs) =>
-  pacesAt(newMs, { minMs, heartbeatMs }).map((pace) => pace.heartbeatMs);
+  timingsToTry(newMs, { minMs, heartbeatMs }).map((timing) => timing.heartbeatMs);
 
 it.each([1, 12, 25])(
   'a rejected minimum of %d ms does not shorten the heartbeats that are tried',
