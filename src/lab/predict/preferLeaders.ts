@@ -15,7 +15,7 @@ import { MAX_LOSS, timeoutsOf, withTimeouts } from '../../shared/predict/advice'
 import { asSimulated, describeCluster, type ClusterDescription } from '../../shared/predict/description';
 import { TAIL_SHARE, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { electionRules } from './electionRules';
-import { Hardships } from './hardships';
+import { FailureCases } from './failureCases';
 import { minimumsFrom } from './timingsToTry';
 import { failoverEnvironment } from './predictedCrashes';
 import { simulateFailovers } from './simulateFailovers';
@@ -120,10 +120,10 @@ export function preferLeaders(usual: ClusterDescription, preferred: readonly Nod
 function withMargins(fromMs: number, usual: ClusterDescription, preferred: readonly NodeId[]): number {
   const environment = withNodeTimeouts(usual, []);
   const stalls = { ...environment.stalls, perDay: 0 };
-  const hardships = new Hardships({ ...environment, preferred, stalls, loss: 0 });
+  const failureCases = new FailureCases({ ...environment, preferred, stalls, loss: 0 });
   const holds = (minMs: number): boolean => {
     const heartbeatMs = Math.min(usual.heartbeatMs, usualHeartbeatMs(minMs));
-    return hardships.areSurvived(
+    return failureCases.areSurvived(
       electionRules(withTimeouts(environment, { minMs, maxMs: minMs, heartbeatMs })),
     );
   };

@@ -14,7 +14,7 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import type { ClusterDescription } from '../../shared/predict/description';
-import type { Concession, Weakness } from '../../shared/predict/hardship';
+import type { Concession, Weakness } from '../../shared/predict/failureCase';
 import {
   FLAT_FROM_SPLITS,
   preferredRange,
@@ -26,7 +26,7 @@ import {
 import type { ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
 import { fragileWidthMs } from './fragility';
-import { Hardships } from './hardships';
+import { FailureCases } from './failureCases';
 import { RangeSample, ROUGH, STAGES, type RangeEstimate } from './rangeSample';
 import { SpuriousModel } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
@@ -64,7 +64,7 @@ export class RangeModel {
   readonly #spurious: SpuriousModel;
   /** The same with stalls that are longer by `HEADROOM`. */
   readonly #withHeadroom: SpuriousModel;
-  readonly #hardships: Hardships;
+  readonly #failureCases: FailureCases;
   readonly #samples = new Map<string, RangeSample>();
   readonly #fragileWidthsMs = new Map<string, number>();
 
@@ -76,7 +76,7 @@ export class RangeModel {
     const longer = { ...stalls, duration: scaledDelay(stalls.duration, HEADROOM) };
     this.#spurious = new SpuriousModel(cluster);
     this.#withHeadroom = new SpuriousModel({ ...cluster, stalls: longer });
-    this.#hardships = new Hardships(cluster);
+    this.#failureCases = new FailureCases(cluster);
   }
 
   get samples(): number {
@@ -183,14 +183,14 @@ export class RangeModel {
     return this.#withHeadroom.rate(this.#rules(timeouts)).perDay;
   }
 
-  /** See `Hardships.weaknessesOf`. */
+  /** See `FailureCases.weaknessesOf`. */
   weaknessesOf(timeouts: Timeouts, limitPerDay: number): Weakness[] {
-    return this.#hardships.weaknessesOf(this.#rules(timeouts), limitPerDay);
+    return this.#failureCases.weaknessesOf(this.#rules(timeouts), limitPerDay);
   }
 
-  /** See `Hardships.areSurvived`. */
-  survivesHardships(timeouts: Timeouts, limitPerDay: number, concession: Concession): boolean {
-    return this.#hardships.areSurvived(this.#rules(timeouts), limitPerDay, concession);
+  /** See `FailureCases.areSurvived`. */
+  survivesFailureCases(timeouts: Timeouts, limitPerDay: number, concession: Concession): boolean {
+    return this.#failureCases.areSurvived(this.#rules(timeouts), limitPerDay, concession);
   }
 
   survivesPauseMs(timeouts: Timeouts): number {

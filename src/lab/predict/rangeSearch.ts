@@ -18,7 +18,7 @@ import {
   isWithin,
   type Concession,
   type Weakness,
-} from '../../shared/predict/hardship';
+} from '../../shared/predict/failureCase';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
 import { isNarrow, preferredRange, type RangeResult } from '../../shared/results/rangeRule';
 import { minimumsFrom, timingsToTry } from './timingsToTry';
@@ -137,7 +137,7 @@ export class RangeSearch {
     return model.spurious(timeouts).perDay <= margin * goal.spuriousPerDay && this.hasHeadroom(timeouts);
   }
 
-  /** Like `#firstStable`, and gives up each hardship in turn only if no timing holds there. */
+  /** Like `#firstStable`, and gives up each failure case in turn only if no timing holds there. */
   #steadiest(timings: readonly MinAndHeartbeat[], size: number): Choice | null {
     for (const concession of CONCESSIONS) {
       const choice = this.#firstStable(timings, size, concession);
@@ -153,7 +153,7 @@ export class RangeSearch {
    */
   #firstStable(timings: readonly MinAndHeartbeat[], size: number, concession: Concession): Choice | null {
     const isStable = (timeouts: Timeouts): boolean =>
-      this.model.survivesHardships(timeouts, this.goal.spuriousPerDay, concession) &&
+      this.model.survivesFailureCases(timeouts, this.goal.spuriousPerDay, concession) &&
       this.#isUsuallyStable(timeouts);
     let stage = ROUGH;
     for (let at = 0; at >= 0;) {

@@ -22,11 +22,11 @@ import {
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
 import { JITTER } from '../../shared/predict/caveatWords';
 import {
-  hardshipsInWords,
+  failureCasesInWords,
   weaknessInWords,
-  type Hardship,
+  type FailureCase,
   type Weakness,
-} from '../../shared/predict/hardship';
+} from '../../shared/predict/failureCase';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
 import type { OtherRate } from '../../shared/predict/rateCaveats';
 import { isSameRange } from '../../shared/predict/sameSetting';
@@ -152,10 +152,10 @@ function failureInWords(current: AdvicePoint, recommended: AdvicePoint): string 
   return `${culprit} does not reliably keep or elect a leader`;
 }
 
-/** Names the hardship that a change is for, and the downtime that it costs on a usual day. */
-function effectOfHolding(hardship: Hardship, current: AdvicePoint, recommended: AdvicePoint): string {
+/** Names the failure case that a change is for, and the downtime that it costs on a usual day. */
+function effectOfHolding(failureCase: FailureCase, current: AdvicePoint, recommended: AdvicePoint): string {
   const [from, to] = [current.outlook, recommended.outlook];
-  const gain = `keeps a stable leader even ${hardshipsInWords([hardship])}`;
+  const gain = `keeps a stable leader even ${failureCasesInWords([failureCase])}`;
   if (from.p50DowntimeMs === null || to.p50DowntimeMs === null)
     return `${gain}; ${failureInWords(current, recommended)}`;
   const longerMs = Math.round(to.p50DowntimeMs) - Math.round(from.p50DowntimeMs);
@@ -204,10 +204,10 @@ function splitsInWords(before: Outlook, after: Outlook): string {
     : `${splitVotesInWords(after)} split votes instead of ${splitVotesInWords(before)}`;
 }
 
-/** Says under which hardships the recommended range keeps no stable leader, and why it is recommended all the same. */
+/** Says under which failure cases the recommended range keeps no stable leader, and why it is recommended all the same. */
 function givenUp({ recommended, unlowered, weaknesses: { left } }: Finding): string[] {
   if (left.length === 0) return [];
-  const [range, when] = [rangeInWords(recommended), hardshipsInWords(left)];
+  const [range, when] = [rangeInWords(recommended), failureCasesInWords(left)];
   if (unlowered === null) return [`No setting keeps a stable leader ${when}, and nor does ${range}.`];
   return [
     `For your downtime goal, ${range} gives up a stable leader ${when}. Without that goal, use ${settingInWords(unlowered)}, whose p99 downtime is ${duration(unlowered.outlook.p99DowntimeMs)}.`,

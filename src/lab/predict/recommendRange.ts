@@ -18,7 +18,7 @@ import {
 } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
-import { curedWeaknesses } from '../../shared/predict/hardship';
+import { curedWeaknesses } from '../../shared/predict/failureCase';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';

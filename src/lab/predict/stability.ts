@@ -10,13 +10,13 @@ import {
   type MinAndHeartbeat,
 } from '../../shared/predict/advice';
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
-import type { Weakness } from '../../shared/predict/hardship';
+import type { Weakness } from '../../shared/predict/failureCase';
 import type { Stability } from '../../shared/predict/stability';
 import { SHORTEST_USUAL_TIMEOUT_MS, type ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
 import { spuriousRate } from './expectedSpurious';
 import { isFragile } from './fragility';
-import { Hardships, systemHardships } from './hardships';
+import { FailureCases, systemFailureCases } from './failureCases';
 import { minimumsFrom, timingsToTry } from './timingsToTry';
 import { usualVoteMs, withWidth } from './rangeModel';
 import { SpuriousRates } from './spuriousModel';
@@ -26,20 +26,20 @@ import { survivesPauseMs } from './stallModel';
 export function stabilityOf(cluster: ClusterDescription): Stability {
   const isBuiltIn = cluster.system === undefined;
   const rules = stabilityRules(cluster);
-  const hardships = hardshipsOf(cluster, !isBuiltIn);
+  const failureCases = failureCasesOf(cluster, !isBuiltIn);
   const { minMs } = shortestRange(cluster);
   const isUsuallyStable = isCalmOnUsualDay(cluster, rules) && minMs >= usualVoteMs(cluster);
-  const [hardship] = isUsuallyStable ? hardships.weaknessesOf(rules) : [];
+  const [hardship] = isUsuallyStable ? failureCases.weaknessesOf(rules) : [];
   const isUnproven = !isBuiltIn && minMs < SHORTEST_USUAL_TIMEOUT_MS;
   const known = { survivesPauseMs: survivesPauseMs(rules), isFragile: isBuiltIn && isFragile(cluster) };
   if (isUsuallyStable && hardship === undefined) return { ...known, risk: isUnproven ? 'unproven' : null };
   const hasRemedy = isBuiltIn && !hasNodeTimeouts(cluster) && cluster.loss <= MAX_LOSS;
-  const remedy = hasRemedy ? remedyFor(cluster, hardships) : undefined;
+  const remedy = hasRemedy ? remedyFor(cluster, failureCases) : undefined;
   return { ...known, risk: 'unstable', ...(hardship && { hardship }), ...(remedy && { remedy }) };
 }
 
 /**
- * Returns the first hardship under which a cluster keeps no stable leader, unless its usual rate of spurious elections
+ * Returns the first failure case under which a cluster keeps no stable leader, unless its usual rate of spurious elections
  * tells that already.
  *
  * @param ofSystem the rules of another system; defaults to those of the built-in nodes
@@ -47,7 +47,7 @@ export function stabilityOf(cluster: ClusterDescription): Stability {
 export function firstWeakness(cluster: ClusterDescription, ofSystem?: ElectionRules): Weakness | undefined {
   const rules = ofSystem ?? stabilityRules(cluster);
   if (!isCalmOnUsualDay(cluster, rules)) return undefined;
-  return hardshipsOf(cluster, ofSystem !== undefined).weaknessesOf(rules)[0];
+  return failureCasesOf(cluster, ofSystem !== undefined).weaknessesOf(rules)[0];
 }
 
 export function stabilityIn(experiment: Experiment): Stability {
@@ -55,12 +55,14 @@ export function stabilityIn(experiment: Experiment): Stability {
 }
 
 /** A slider and a sweep try many ranges in the same few clusters. */
-const kept = new LruCache<Hardships>(16);
+const kept = new LruCache<FailureCases>(16);
 
-function hardshipsOf(cluster: ClusterDescription, isSystem: boolean): Hardships {
+function failureCasesOf(cluster: ClusterDescription, isSystem: boolean): FailureCases {
   const environment = { ...withTimeouts(cluster, DEFAULT_TIMEOUTS), preferred: preferredNodes(cluster) };
   const key = JSON.stringify([environment, isSystem]);
-  return cached(kept, key, () => (isSystem ? systemHardships(environment) : new Hardships(environment)));
+  return cached(kept, key, () =>
+    isSystem ? systemFailureCases(environment) : new FailureCases(environment),
+  );
 }
 
 function isCalmOnUsualDay(cluster: ClusterDescription, rules: ElectionRules): boolean {
@@ -68,7 +70,7 @@ function isCalmOnUsualDay(cluster: ClusterDescription, rules: ElectionRules): bo
 }
 
 /** Returns the nearest other minimum and heartbeat that are stable at this width, or at the minimum if that is more. */
-function remedyFor(cluster: ClusterDescription, hardships: Hardships): MinAndHeartbeat | undefined {
+function remedyFor(cluster: ClusterDescription, failureCases: FailureCases): MinAndHeartbeat | undefined {
   const timeouts = timeoutsOf(cluster);
   const { minMs, maxMs, heartbeatMs } = timeouts;
   const usual = new SpuriousRates(cluster);
@@ -77,7 +79,7 @@ function remedyFor(cluster: ClusterDescription, hardships: Hardships): MinAndHea
     const rules = stabilityRules(
       withTimeouts(cluster, withWidth(timing, Math.max(timing.minMs, maxMs - minMs))),
     );
-    return hardships.areSurvived(rules) && usual.rate(rules).perDay <= DEFAULT_GOAL.spuriousPerDay;
+    return failureCases.areSurvived(rules) && usual.rate(rules).perDay <= DEFAULT_GOAL.spuriousPerDay;
   };
   return (
     minimumsFrom(minMs)

@@ -9,7 +9,7 @@ import {
   type GoalName,
 } from '../predict/advice';
 import { inUnit } from '../predict/adviceFigures';
-import { hardshipsInWords } from '../predict/hardship';
+import { failureCasesInWords } from '../predict/failureCase';
 import type { TradeOff, TradePoint } from '../predict/tradeOff';
 import { SYSTEMS } from '../systems';
 import { timedFailureOf } from '../systems/system';
@@ -162,7 +162,7 @@ function panelOf(
 function tooShort({ line, unprovenBelowMs, unstable }: TradeOff, { pauseMs = 0 }: AdviceRequest) {
   const doubtful =
     unstable !== undefined && unstable.untilMs > unprovenBelowMs
-      ? { name: `unstable ${hardshipsInWords([unstable.hardship])}`, untilMs: unstable.untilMs }
+      ? { name: `unstable ${failureCasesInWords([unstable.hardship])}`, untilMs: unstable.untilMs }
       : { name: 'short and unproven', untilMs: unprovenBelowMs };
   const near = line.find(({ outlook }) => outlook.survivesPauseMs >= pauseMs) ?? line.at(-1);
   if (pauseMs === 0 || near === undefined) return doubtful;

@@ -1,6 +1,6 @@
 import { duration, inSeries, percent, plural, rangeInWords } from '../basics/format';
 import { same } from '../basics/same';
-import { hardshipsInWords } from '../predict/hardship';
+import { failureCasesInWords } from '../predict/failureCase';
 import type { Timeouts } from '../predict/advice';
 import { settingInWords } from '../predict/adviceFigures';
 import {
@@ -98,7 +98,7 @@ function whyBest(lost: Loser, context: Context): string {
   const gain = gainOver(lost, chosen);
   const cost = costOf(chosen, range);
   if (lost.loss === 'unstable' && range.hardship !== undefined)
-    return `It is predicted to keep a stable leader ${hardshipsInWords([range.hardship])}, unlike ${nameOf(range)}${cost && `, for ${cost}`}.`;
+    return `It is predicted to keep a stable leader ${failureCasesInWords([range.hardship])}, unlike ${nameOf(range)}${cost && `, for ${cost}`}.`;
   const isSteadier = range.risk === null && pauseOf(range) > pauseOf(chosen);
   return sentences(
     gain === null

@@ -8,7 +8,7 @@ import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../dela
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } from '../cluster/settings';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
-import type { Hardship } from './hardship';
+import type { FailureCase } from './failureCase';
 import type { RateCaveats } from './rateCaveats';
 
 /** The goals that recommended timeouts must meet. Each limit is the highest acceptable value. */
@@ -287,8 +287,8 @@ export interface Recommendation {
   readonly badDay: BadDay | null;
   /** The width below which ranges with the recommended minimum and heartbeat are fragile. At most that minimum. */
   readonly fragileWidthMs: number;
-  /** The hardship for which the minimum or the heartbeat is changed, and which `trade` names. Otherwise null. */
-  readonly hardship: Hardship | null;
+  /** The failure case for which the minimum or the heartbeat is changed, if any. `--json` has released this name. */
+  readonly hardship: FailureCase | null;
   /** A sentence stating the recommended range with its benefits and costs. */
   readonly trade: string;
   readonly tradeParts: TradeParts;

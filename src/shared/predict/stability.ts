@@ -1,5 +1,5 @@
 import type { MinAndHeartbeat } from './advice';
-import { hardshipsInWords, type Hardship } from './hardship';
+import { failureCasesInWords, type FailureCase } from './failureCase';
 
 /** A timeout range's tolerance of pauses and slow writes. It is calculated, because leader crashes cannot show it. */
 export interface Stability {
@@ -10,8 +10,8 @@ export interface Stability {
    * return, or it is shorter than the advisor accepts for another system without evidence from production.
    */
   readonly risk: 'unstable' | 'unproven' | null;
-  /** The first hardship under which the range is unstable. Undefined if it is stable, or unstable on a usual day. */
-  readonly hardship?: Hardship | undefined;
+  /** The first failure case under which the range is unstable. Undefined if it is stable, or unstable on a usual day. */
+  readonly hardship?: FailureCase | undefined;
   /** The nearest minimum and heartbeat that are stable. Set only for an unstable range of the built-in nodes. */
   readonly remedy?: MinAndHeartbeat | undefined;
   /** See `FRAGILE_SPLITS`. Never true for another system, whose width is not a setting. */
@@ -26,8 +26,8 @@ export interface Risks extends Omit<Stability, 'survivesPauseMs'> {
 
 /** Formats the fault of unstable ranges as a predicate: "is predicted not to keep a stable leader without london". */
 export function instabilityInWords(ranges: readonly Pick<Stability, 'hardship'>[]): string {
-  const hardships = ranges.flatMap(({ hardship }) => hardship ?? []);
-  return `is predicted not to keep a stable leader ${hardshipsInWords(hardships)}`.trimEnd();
+  const failureCases = ranges.flatMap(({ hardship }) => hardship ?? []);
+  return `is predicted not to keep a stable leader ${failureCasesInWords(failureCases)}`.trimEnd();
 }
 
 /**

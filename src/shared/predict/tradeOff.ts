@@ -1,5 +1,5 @@
 import type { AdvicePoint } from './advice';
-import type { Hardship } from './hardship';
+import type { FailureCase } from './failureCase';
 
 export interface TradePoint extends AdvicePoint {
   /** The election timeout as a system's configuration states it, or the minimum of a generic range. */
@@ -24,6 +24,6 @@ export interface TradeOff {
   readonly advised: TradePoint | null;
   /** The timeout below which the advisor does not trust a predicted stability; 0 if there is none. */
   readonly unprovenBelowMs: number;
-  /** The timeout up to which settings on the line fail a hardship although a usual day suits them, if any do. */
-  readonly unstable?: { readonly hardship: Hardship; readonly untilMs: number } | undefined;
+  /** The timeout up to which settings on the line fail a failure case although a usual day suits them, if any do. */
+  readonly unstable?: { readonly hardship: FailureCase; readonly untilMs: number } | undefined;
 }

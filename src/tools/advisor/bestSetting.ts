@@ -83,7 +83,7 @@ function stableWithHeadroomMs(
       HEADROOM * timeoutOf(setting) >= floorMs / HEADROOM &&
       judge.survivesPause(setting) &&
       MODEL_ERROR * judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay &&
-      judge.survivesHardships(setting),
+      judge.survivesFailureCases(setting),
   );
   return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);
 }

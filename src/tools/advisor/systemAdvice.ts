@@ -1,6 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
 import { goalsInForce, type AdviceRequest, type Alternative } from '../../shared/predict/advice';
-import { CONCESSIONS, type Concession } from '../../shared/predict/hardship';
+import { CONCESSIONS, type Concession } from '../../shared/predict/failureCase';
 import type { JudgedSetting, SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { SystemId } from '../../shared/systems';
 import type { SystemSetting } from '../../shared/systems/system';

@@ -15,11 +15,11 @@ import {
 } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import type { ClusterDescription } from '../../shared/predict/description';
-import { isWithin, type Concession, type Weakness } from '../../shared/predict/hardship';
+import { isWithin, type Concession, type Weakness } from '../../shared/predict/failureCase';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
-import { systemHardships, type Hardships } from '../../lab/predict/hardships';
+import { systemFailureCases, type FailureCases } from '../../lab/predict/failureCases';
 import { failoverEnvironment } from '../../lab/predict/predictedCrashes';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/simulateFailovers';
 import { SpuriousModel } from '../../lab/predict/spuriousModel';
@@ -64,9 +64,9 @@ export class SystemJudge {
   readonly #presentPauseMs: number;
   readonly #presentTimeoutMs: number;
   readonly #spurious: SpuriousModel;
-  readonly #hardships: Hardships;
+  readonly #failureCases: FailureCases;
   /** The same with the environment's packet loss. Null if it has none. */
-  readonly #lossyHardships: Hardships | null;
+  readonly #lossyFailureCases: FailureCases | null;
   readonly #concession: Concession;
   readonly #crashes: number;
   /** A hash, because measured delays can have thousands of samples. */
@@ -76,7 +76,7 @@ export class SystemJudge {
 
   /**
    * @param present the setting in use when the user observed elections
-   * @param concession the worst hardship that a feasible setting may fail
+   * @param concession the worst failure case that a feasible setting may fail
    */
   constructor(request: AdviceRequest, present: SystemSetting, concession: Concession = 'nothing') {
     const { environment, evidence, pauseMs = 0 } = request;
@@ -89,8 +89,8 @@ export class SystemJudge {
     this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
     this.#presentTimeoutMs = timeoutOf(present);
     this.#spurious = new SpuriousModel(cluster);
-    this.#hardships = systemHardships(cluster);
-    this.#lossyHardships = environment.loss > 0 ? systemHardships(cluster, environment.loss) : null;
+    this.#failureCases = systemFailureCases(cluster);
+    this.#lossyFailureCases = environment.loss > 0 ? systemFailureCases(cluster, environment.loss) : null;
     this.#concession = concession;
     this.#environmentKey = hash(
       'sha256',
@@ -128,12 +128,12 @@ export class SystemJudge {
   }
 
   weaknessesOf({ elections }: SystemSetting): Weakness[] {
-    return this.#hardships.weaknessesOf(elections, this.goal.spuriousPerDay);
+    return this.#failureCases.weaknessesOf(elections, this.goal.spuriousPerDay);
   }
 
   /** Returns the lost site or node after which packet loss causes the most elections, if they exceed the goal. */
   lossyWeakness({ elections }: SystemSetting): Extract<Weakness, { spuriousPerDay: number }> | undefined {
-    return (this.#lossyHardships?.weaknessesOf(elections, this.goal.spuriousPerDay) ?? [])
+    return (this.#lossyFailureCases?.weaknessesOf(elections, this.goal.spuriousPerDay) ?? [])
       .flatMap((one) => (one.kind !== 'bad-day' && 'spuriousPerDay' in one ? one : []))
       .sort((a, b) => b.spuriousPerDay - a.spuriousPerDay)[0];
   }
@@ -144,7 +144,7 @@ export class SystemJudge {
     return this.isStable(setting) && !(isLowered && this.lossyWeakness(setting) !== undefined);
   }
 
-  survivesHardships(setting: SystemSetting): boolean {
+  survivesFailureCases(setting: SystemSetting): boolean {
     return isWithin(this.#concession, this.weaknessesOf(setting));
   }
 
@@ -153,7 +153,7 @@ export class SystemJudge {
   }
 
   isStable(setting: SystemSetting): boolean {
-    return this.isUsuallyStable(setting) && this.survivesHardships(setting);
+    return this.isUsuallyStable(setting) && this.survivesFailureCases(setting);
   }
 
   heartbeatsPerSecond({ heartbeatMs }: ElectionRules): number {
@@ -243,7 +243,7 @@ export class SystemJudge {
       outlook,
       feasible:
         this.survivesPause(setting) &&
-        this.survivesHardships(setting) &&
+        this.survivesFailureCases(setting) &&
         GOAL_NAMES.every((name) => verdictOn(this.goal, name, outlook, verified) !== 'fails'),
     };
     const judged = { setting, point, verified, lostTermRate: counts.withLostTerm / counts.crashes };

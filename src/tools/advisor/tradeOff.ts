@@ -4,7 +4,7 @@ import { goalsInForce, type Advice, type AdviceGoal, type AdvicePoint } from '..
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { settingInWords } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
-import type { Weakness } from '../../shared/predict/hardship';
+import type { Weakness } from '../../shared/predict/failureCase';
 import { isSameSetting } from '../../shared/predict/sameSetting';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
@@ -82,7 +82,7 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
   };
 }
 
-/** Returns the part of a line that lies below the goal for spurious elections, but fails a hardship. */
+/** Returns the part of a line that lies below the goal for spurious elections, but fails a failure case. */
 function unstablePart(
   line: readonly TradePoint[],
   goal: AdviceGoal,

@@ -19,10 +19,10 @@ import {
 import { goalInWords, NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import {
   curedWeaknesses,
-  hardshipsInWords,
+  failureCasesInWords,
   weaknessInWords,
   type Weakness,
-} from '../../shared/predict/hardship';
+} from '../../shared/predict/failureCase';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { variableInWords } from '../../shared/systems/origin';
 import { crashCaveat, timedFailureOf } from '../../shared/systems/system';
@@ -217,7 +217,7 @@ function changed(finding: Finding): Explained {
     const proviso =
       assumption === undefined || hasOtherReason(finding) ? '' : `, if your cluster has ${assumption}`;
     const cured = onlyWeakness(finding);
-    const aim = cured === undefined ? '' : `, to keep a stable leader even ${hardshipsInWords([cured])}`;
+    const aim = cured === undefined ? '' : `, to keep a stable leader even ${failureCasesInWords([cured])}`;
     return { verdict: 'raise', headline: `Raise the timeouts${aim}${proviso}`, why };
   }
   return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
@@ -253,7 +253,7 @@ function infeasible(finding: Finding): Explained {
   }
   const weakness = onlyWeakness(finding);
   if (weakness !== undefined && system.needs !== null) {
-    const aim = `to keep a stable leader ${hardshipsInWords([weakness])}`;
+    const aim = `to keep a stable leader ${failureCasesInWords([weakness])}`;
     const headline = `No setting meets the goals: relax a goal, and raise the timeouts ${aim}`;
     return { verdict: 'relax-goals', headline, why };
   }
@@ -275,7 +275,7 @@ function limitOf({ system, present, judge }: Finding): string {
   const which =
     shortest === candidates[0]
       ? `within the limits of ${system.name}`
-      : `that is stable with these inputs${lossy ? `, also ${hardshipsInWords([lossy])},` : ''}`;
+      : `that is stable with these inputs${lossy ? `, also ${failureCasesInWords([lossy])},` : ''}`;
   return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 

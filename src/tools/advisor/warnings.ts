@@ -6,7 +6,7 @@ import { writesPerDay } from '../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { sourceOf } from '../../shared/predict/evidence';
-import { hardshipsInWords } from '../../shared/predict/hardship';
+import { failureCasesInWords } from '../../shared/predict/failureCase';
 import { areAssumed } from '../../shared/predict/inputSources';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
@@ -61,8 +61,8 @@ export function givenUp(finding: Finding): string | null {
   const left = judge.weaknessesOf(advised.setting);
   if (left.length === 0) return underPacketLoss(finding);
   return judge.goal.p99DowntimeMs < Infinity
-    ? `For your downtime goal, this advice gives up a stable leader ${hardshipsInWords(left)}.`
-    : `No setting keeps a stable leader ${hardshipsInWords(left)}.`;
+    ? `For your downtime goal, this advice gives up a stable leader ${failureCasesInWords(left)}.`
+    : `No setting keeps a stable leader ${failureCasesInWords(left)}.`;
 }
 
 /** Gives the elections that packet loss may cause once a site or a node is lost, and the setting that rules them out. */
@@ -72,7 +72,7 @@ function underPacketLoss({ system, judge, advised: { setting } }: Finding): stri
   const safe = candidatesFor(system, setting, DEFAULT_SHAPE).find(
     (other) => timeoutOf(other) > timeoutOf(setting) && judge.lossyWeakness(other) === undefined,
   );
-  const when = capitalised(hardshipsInWords([weakness]));
+  const when = capitalised(failureCasesInWords([weakness]));
   const remedy = safe === undefined ? '' : ` To rule them out, use ${safe.inShort}.`;
   return `${when}, the packet loss of ${percentTick(judge.request.environment.loss)} may cause spurious elections: ${perDay(weakness.spuriousPerDay)} with ${setting.inShort}. That is an upper estimate, as TCP often recovers sooner than modelled.${remedy}`;
 }

@@ -5,7 +5,7 @@ import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTi
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
-import { weaknessInWords } from '../../../shared/predict/hardship';
+import { weaknessInWords } from '../../../shared/predict/failureCase';
 import type { PredictQuestion } from '../../../shared/predict/prediction';
 import { whoWins } from '../../../shared/results/whoWins';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
@@ -37,8 +37,8 @@ export function withheldIn(
 }
 
 /**
- * Returns the warning of `predict` on timeouts that fail a hardship, for answers without a recommendation, and then
- * ranges per node that hold; empty if there is no such hardship.
+ * Returns the warning of `predict` on timeouts that fail a failure case, for answers without a recommendation, and then
+ * ranges per node that hold; empty if there is no such failure case.
  *
  * @param rules the least stable rules of another system
  */

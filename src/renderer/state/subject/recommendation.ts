@@ -9,7 +9,7 @@ import { adviceEnvironmentOf } from '../../../shared/predict/adviceEnvironment';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
 import { JITTER } from '../../../shared/predict/caveatWords';
 import { describeCluster } from '../../../shared/predict/description';
-import type { Hardship } from '../../../shared/predict/hardship';
+import type { FailureCase } from '../../../shared/predict/failureCase';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { SYSTEMS } from '../../../shared/systems';
@@ -35,7 +35,7 @@ export interface LiveRecommendation {
   readonly reason: string | null;
 }
 
-const ASSUMED: Readonly<Record<Hardship['kind'], string>> = {
+const ASSUMED: Readonly<Record<FailureCase['kind'], string>> = {
   'lost-site': `That allows for ${JITTER}.`,
   'node-down': `That allows for ${JITTER}.`,
   'bad-day': 'A bad day has twice the latency.',

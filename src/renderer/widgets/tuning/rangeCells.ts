@@ -1,7 +1,7 @@
 import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
-import { hardshipsInWords } from '../../../shared/predict/hardship';
+import { failureCasesInWords } from '../../../shared/predict/failureCase';
 import { duration } from '../../basics/format';
 
 export const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
@@ -25,7 +25,7 @@ export const riskOf = ({ stability }: RangeRow): keyof typeof RISKS | null =>
 
 export function riskInWords(row: RangeRow): string {
   const hardship = row.stability?.hardship;
-  return `${RISKS[riskOf(row) ?? 'fragile']}${hardship ? `, ${hardshipsInWords([hardship])}` : ''}.`;
+  return `${RISKS[riskOf(row) ?? 'fragile']}${hardship ? `, ${failureCasesInWords([hardship])}` : ''}.`;
 }
 
 export function badDayOf({ settings, forecast }: RangeRow): {

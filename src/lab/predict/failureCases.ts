@@ -6,7 +6,7 @@ import { USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
 import { majorityLink, runningNodes, withLinkDelays } from '../../shared/delays/places';
 import { siteLosses } from '../../shared/delays/siteLoss';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
-import { isWithin, type Concession, type Hardship, type Weakness } from '../../shared/predict/hardship';
+import { isWithin, type Concession, type FailureCase, type Weakness } from '../../shared/predict/failureCase';
 import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { sharedSilences } from './linkSilences';
@@ -14,11 +14,11 @@ import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousM
 
 /**
  * This file decides whether a setting keeps a leader after the loss of a site or a node, and on a bad day
- * (docs/advisor.md). Every recommendation, and every verdict on measured ranges, asks here. Hardships are never
+ * (docs/advisor.md). Every recommendation, and every verdict on measured ranges, asks here. The cases are never
  * combined with each other, but nodes that are already down stay down in all.
  */
 
-/** A node that is left under a hardship. */
+/** A node that is left under a failure case. */
 interface Survivor {
   /** The median round trip to its nearest majority. */
   readonly roundTripMs: number;
@@ -28,13 +28,13 @@ interface Survivor {
 }
 
 interface Case {
-  readonly hardship: Hardship;
+  readonly failureCase: FailureCase;
   /** The best-placed node first. */
   readonly survivors: readonly Survivor[];
   readonly spurious: () => SpuriousModel;
 }
 
-export class Hardships {
+export class FailureCases {
   /** The lost sites, the one with the slowest votes first, then the lost nodes, and then the bad day. */
   readonly #cases: readonly Case[];
 
@@ -45,8 +45,8 @@ export class Hardships {
       Math.max(medianOf(persist) + jitteredReplyMs(link, persist), voteRoundTripMs(link, persist));
     const jittered = withUsualJitter(usual);
     const silencesOf = sharedSilences(usual.loss);
-    const without = (hardship: Hardship, lost: readonly NodeId[]): Case =>
-      caseOf(hardship, { ...jittered, down: [...usual.down, ...lost] }, voteMs, silencesOf);
+    const without = (failureCase: FailureCase, lost: readonly NodeId[]): Case =>
+      caseOf(failureCase, { ...jittered, down: [...usual.down, ...lost] }, voteMs, silencesOf);
     const slowestFirst = (a: Case, b: Case): number => nearestMs(b) - nearestMs(a);
     const lostSites = siteLosses(usual)
       .filter(({ spareNodes }) => spareNodes >= 0)
@@ -61,7 +61,7 @@ export class Hardships {
   }
 
   /**
-   * Returns each hardship under which these rules keep no stable leader. Lost sites come first, and the bad day last.
+   * Returns each failure case under which these rules keep no stable leader. Lost sites come first, and the bad day last.
    *
    * @param limitPerDay the most spurious elections per day. A bad day is rare, so its limit is at least the default.
    */
@@ -80,7 +80,7 @@ export class Hardships {
     limitPerDay: number = DEFAULT_GOAL.spuriousPerDay,
     concession: Concession = 'nothing',
   ): boolean {
-    const cases = this.#cases.filter(({ hardship }) => !isWithin(concession, [hardship]));
+    const cases = this.#cases.filter(({ failureCase }) => !isWithin(concession, [failureCase]));
     return (
       cases.every((one) => lateReplies(one, rules) === null) &&
       cases.every((one) => deposedLeaders(one, rules, limitPerDay) === null)
@@ -108,41 +108,42 @@ function nodesToLose(environment: SpuriousEnvironment): NodeId[] {
  * for lack of replies, so must a preferred node, and after the loss of a site every node that can win. A bad day asks
  * only that the best-placed leader lasts.
  */
-function lateReplies({ hardship, survivors }: Case, rules: ElectionRules): Weakness | null {
+function lateReplies({ failureCase, survivors }: Case, rules: ElectionRules): Weakness | null {
   const { follower, stepsDown } = rules;
   const [nearest] = survivors;
   if (nearest === undefined) return null;
-  const isLoss = hardship.kind !== 'bad-day';
+  const isLoss = failureCase.kind !== 'bad-day';
   const canWin = ({ roundTripMs }: Survivor): boolean =>
     beatsRival(rules, roundTripMs - nearest.roundTripMs) > 0;
   const leaders = survivors.filter(
-    (one) => one === nearest || (isLoss && one.isPreferred) || (hardship.kind === 'lost-site' && canWin(one)),
+    (one) =>
+      one === nearest || (isLoss && one.isPreferred) || (failureCase.kind === 'lost-site' && canWin(one)),
   );
   const replyMs = Math.max(...leaders.map((one) => one.replyMs));
-  if (stepsDown !== null && waitQuantile(stepsDown, 0) < replyMs) return { ...hardship, replyMs };
+  if (stepsDown !== null && waitQuantile(stepsDown, 0) < replyMs) return { ...failureCase, replyMs };
   return isLoss && waitQuantile(follower, 0) < nearest.replyMs
-    ? { ...hardship, replyMs: nearest.replyMs }
+    ? { ...failureCase, replyMs: nearest.replyMs }
     : null;
 }
 
 function deposedLeaders(
-  { hardship, spurious }: Case,
+  { failureCase, spurious }: Case,
   rules: ElectionRules,
   limitPerDay: number,
 ): Weakness | null {
   const spuriousPerDay = spurious().rate(rules).perDay;
-  const mostPerDay = Math.max(limitPerDay, hardship.kind === 'bad-day' ? DEFAULT_GOAL.spuriousPerDay : 0);
-  return spuriousPerDay > mostPerDay ? { ...hardship, spuriousPerDay } : null;
+  const mostPerDay = Math.max(limitPerDay, failureCase.kind === 'bad-day' ? DEFAULT_GOAL.spuriousPerDay : 0);
+  return spuriousPerDay > mostPerDay ? { ...failureCase, spuriousPerDay } : null;
 }
 
 /**
- * Returns the hardships of another system, at the median delays and without stalls, for which its advice has headroom.
+ * Returns the failure cases of another system, at the median delays and without stalls, for which its advice has headroom.
  *
  * @param loss defaults to none, because the model of TCP under loss is an upper estimate that would multiply timeouts
  */
-export function systemHardships(environment: SpuriousEnvironment, loss = 0): Hardships {
+export function systemFailureCases(environment: SpuriousEnvironment, loss = 0): FailureCases {
   const { stalls, persist } = environment;
-  return new Hardships({
+  return new FailureCases({
     ...withLinkDelays(environment, atMedian),
     loss,
     stalls: { ...stalls, perDay: 0 },
@@ -155,7 +156,7 @@ const atMedian = (delay: Distribution): Distribution => ({ kind: 'fixed', ms: me
 
 /** @param replyMsOf takes the link by which a node completes its nearest majority */
 function caseOf(
-  hardship: Hardship,
+  failureCase: FailureCase,
   environment: SpuriousEnvironment,
   replyMsOf: (link: Distribution) => number,
   silencesOf = sharedSilences(environment.loss),
@@ -169,7 +170,7 @@ function caseOf(
     })
     .sort((a, b) => a.roundTripMs - b.roundTripMs);
   return {
-    hardship,
+    failureCase,
     survivors,
     spurious: once(() => new SpuriousModel(environment, silencesOf)),
   };

@@ -2,13 +2,13 @@ import { duration, inSeries, percentTick, predictedPerDay } from '../basics/form
 import { USUAL_JITTER } from '../delays/jitter';
 
 /** A condition worse than the usual day, under which a recommended range must still keep a leader. */
-export type Hardship =
+export type FailureCase =
   | { readonly kind: 'lost-site'; readonly site: string }
   | { readonly kind: 'node-down' }
   | { readonly kind: 'bad-day' };
 
-/** The hardship under which a setting does not keep a stable leader, with the figure that shows it. */
-export type Weakness = Hardship &
+/** The failure case under which a setting does not keep a stable leader, with the figure that shows it. */
+export type Weakness = FailureCase &
   (
     | {
         /** The time that a majority can take to reply, which exceeds the timeout. */
@@ -17,17 +17,17 @@ export type Weakness = Hardship &
     | { readonly spuriousPerDay: number }
   );
 
-/** The hardships that a setting may fail, from least to most serious. A search accepts one only as a last resort. */
+/** The failure cases that a setting may fail, from least to most serious. A search accepts one only as a last resort. */
 export const CONCESSIONS = ['nothing', 'bad-day', 'lost-site', 'node-down'] as const;
 export type Concession = (typeof CONCESSIONS)[number];
 
-export function isWithin(concession: Concession, weaknesses: readonly Hardship[]): boolean {
+export function isWithin(concession: Concession, weaknesses: readonly FailureCase[]): boolean {
   return weaknesses.every(({ kind }) => CONCESSIONS.indexOf(kind) <= CONCESSIONS.indexOf(concession));
 }
 
 /** Returns the weaknesses of one setting that another does not have. */
 export function curedWeaknesses(before: readonly Weakness[], after: readonly Weakness[]): Weakness[] {
-  const siteOf = (one: Hardship): string | null => (one.kind === 'lost-site' ? one.site : null);
+  const siteOf = (one: FailureCase): string | null => (one.kind === 'lost-site' ? one.site : null);
   return before.filter(
     (one) => !after.some((other) => other.kind === one.kind && siteOf(other) === siteOf(one)),
   );
@@ -36,14 +36,14 @@ export function curedWeaknesses(before: readonly Weakness[], after: readonly Wea
 /** With more lost sites than this, only their number is given. */
 const MOST_SITES_NAMED = 2;
 
-/** Formats hardships as an adverbial, such as "without london or tokyo, or on a bad day". */
-export function hardshipsInWords(hardships: readonly Hardship[]): string {
-  const sites = [...new Set(hardships.flatMap((one) => (one.kind === 'lost-site' ? one.site : [])))];
+/** Formats failure cases as an adverbial, such as "without london or tokyo, or on a bad day". */
+export function failureCasesInWords(failureCases: readonly FailureCase[]): string {
+  const sites = [...new Set(failureCases.flatMap((one) => (one.kind === 'lost-site' ? one.site : [])))];
   const named = sites.length > MOST_SITES_NAMED ? `any one of ${sites.length} sites` : inSeries(sites, 'or');
   return [
     ...(sites.length > 0 ? [`without ${named}`] : []),
-    ...(hardships.some(({ kind }) => kind === 'node-down') ? ['with one node down'] : []),
-    ...(hardships.some(({ kind }) => kind === 'bad-day') ? ['on a bad day'] : []),
+    ...(failureCases.some(({ kind }) => kind === 'node-down') ? ['with one node down'] : []),
+    ...(failureCases.some(({ kind }) => kind === 'bad-day') ? ['on a bad day'] : []),
   ].join(', or ');
 }
 
@@ -51,8 +51,8 @@ export function hardshipsInWords(hardships: readonly Hardship[]): string {
 export function weaknessInWords(weakness: Weakness, subject: string): string {
   const when =
     weakness.kind === 'bad-day'
-      ? `${hardshipsInWords([weakness])}, with twice the latency and slower writes,`
-      : `${hardshipsInWords([weakness])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`;
+      ? `${failureCasesInWords([weakness])}, with twice the latency and slower writes,`
+      : `${failureCasesInWords([weakness])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`;
   return 'replyMs' in weakness
     ? `${when} a majority can take ${duration(weakness.replyMs)} to reply`
     : `${when} ${subject} would depose healthy leaders (${predictedPerDay(weakness.spuriousPerDay)})`;
