@@ -6,7 +6,12 @@ import { USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
 import { majorityLink, runningNodes, withLinkDelays } from '../../shared/delays/places';
 import { siteLosses } from '../../shared/delays/siteLoss';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
-import { isWithin, type Concession, type FailureCase, type Weakness } from '../../shared/predict/failureCase';
+import {
+  isWithin,
+  type Concession,
+  type FailureCase,
+  type Instability,
+} from '../../shared/predict/failureCase';
 import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { sharedSilences } from './linkSilences';
@@ -65,14 +70,14 @@ export class FailureCases {
    *
    * @param limitPerDay the most spurious elections per day. A bad day is rare, so its limit is at least the default.
    */
-  weaknessesOf(rules: ElectionRules, limitPerDay: number = DEFAULT_GOAL.spuriousPerDay): Weakness[] {
+  instabilitiesOf(rules: ElectionRules, limitPerDay: number = DEFAULT_GOAL.spuriousPerDay): Instability[] {
     return this.#cases.flatMap(
       (one) => lateReplies(one, rules) ?? deposedLeaders(one, rules, limitPerDay) ?? [],
     );
   }
 
   /**
-   * Whether every weakness is within the concession. Quicker than `weaknessesOf`, as it stops at the first other one and
+   * Whether every instability is within the concession. Quicker than `instabilitiesOf`, as it stops at the first other one and
    * tries the cheap tests first.
    */
   areSurvived(
@@ -108,7 +113,7 @@ function nodesToLose(environment: SpuriousEnvironment): NodeId[] {
  * for lack of replies, so must a preferred node, and after the loss of a site every node that can win. A bad day asks
  * only that the best-placed leader lasts.
  */
-function lateReplies({ failureCase, survivors }: Case, rules: ElectionRules): Weakness | null {
+function lateReplies({ failureCase, survivors }: Case, rules: ElectionRules): Instability | null {
   const { follower, stepsDown } = rules;
   const [nearest] = survivors;
   if (nearest === undefined) return null;
@@ -130,7 +135,7 @@ function deposedLeaders(
   { failureCase, spurious }: Case,
   rules: ElectionRules,
   limitPerDay: number,
-): Weakness | null {
+): Instability | null {
   const spuriousPerDay = spurious().rate(rules).perDay;
   const mostPerDay = Math.max(limitPerDay, failureCase.kind === 'bad-day' ? DEFAULT_GOAL.spuriousPerDay : 0);
   return spuriousPerDay > mostPerDay ? { ...failureCase, spuriousPerDay } : null;

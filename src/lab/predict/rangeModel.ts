@@ -14,7 +14,7 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import type { ClusterDescription } from '../../shared/predict/description';
-import type { Concession, Weakness } from '../../shared/predict/failureCase';
+import type { Concession, Instability } from '../../shared/predict/failureCase';
 import {
   FLAT_FROM_SPLITS,
   preferredRange,
@@ -183,9 +183,9 @@ export class RangeModel {
     return this.#withHeadroom.rate(this.#rules(timeouts)).perDay;
   }
 
-  /** See `FailureCases.weaknessesOf`. */
-  weaknessesOf(timeouts: Timeouts, limitPerDay: number): Weakness[] {
-    return this.#failureCases.weaknessesOf(this.#rules(timeouts), limitPerDay);
+  /** See `FailureCases.instabilitiesOf`. */
+  instabilitiesOf(timeouts: Timeouts, limitPerDay: number): Instability[] {
+    return this.#failureCases.instabilitiesOf(this.#rules(timeouts), limitPerDay);
   }
 
   /** See `FailureCases.areSurvived`. */

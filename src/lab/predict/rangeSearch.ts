@@ -14,10 +14,10 @@ import {
 } from '../../shared/predict/advice';
 import {
   CONCESSIONS,
-  curedWeaknesses,
+  curedInstabilities,
   isWithin,
   type Concession,
-  type Weakness,
+  type Instability,
 } from '../../shared/predict/failureCase';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
 import { isNarrow, preferredRange, type RangeResult } from '../../shared/results/rangeRule';
@@ -76,15 +76,15 @@ export class RangeSearch {
     return lowered === usual ? usual : { ...lowered, unlowered: usual.preferred };
   }
 
-  weaknessesOf(timeouts: Timeouts): Weakness[] {
-    return this.model.weaknessesOf(timeouts, this.goal.spuriousPerDay);
+  instabilitiesOf(timeouts: Timeouts): Instability[] {
+    return this.model.instabilitiesOf(timeouts, this.goal.spuriousPerDay);
   }
 
   /**
-   * Returns the weakness that forced the search on to the chosen minimum and heartbeat: that of the last setting before
+   * Returns the instability that forced the search on to the chosen minimum and heartbeat: that of the last setting before
    * them which is stable on a usual day. Null if the usual day alone decided.
    */
-  decidingWeakness(chosen: Timeouts): Weakness | null {
+  decidingInstability(chosen: Timeouts): Instability | null {
     const timings = this.#timingsFromCurrent();
     const at = timings.findIndex((timing) => isSameMinAndHeartbeat(timing, chosen));
     const passed = timings
@@ -93,7 +93,7 @@ export class RangeSearch {
     const last = [this.current, ...passed].findLast(
       (timeouts) => timeouts.minMs >= this.model.shortestMinMs && this.#isUsuallyStable(timeouts),
     );
-    return (last && curedWeaknesses(this.weaknessesOf(last), this.weaknessesOf(chosen))[0]) ?? null;
+    return (last && curedInstabilities(this.instabilitiesOf(last), this.instabilitiesOf(chosen))[0]) ?? null;
   }
 
   /**
@@ -185,7 +185,7 @@ export class RangeSearch {
       const mayFit = rough.lowestP99Ms <= ROUGH_ERROR * goal.p99DowntimeMs && shortfall(rough) < Math.log(2);
       const choice = mayFit ? this.#steadiest(this.#timings(minMs), FINE) : rough;
       if (mayFit && choice?.point.feasible === true) return choice;
-      const keepsSites = choice !== null && isWithin('bad-day', this.weaknessesOf(choice.point));
+      const keepsSites = choice !== null && isWithin('bad-day', this.instabilitiesOf(choice.point));
       if (keepsSites && shortfall(choice) < shortfall(nearest)) nearest = choice;
     }
     return (nearest === usual ? null : this.#steadiest(this.#timings(nearest.point.minMs), FINE)) ?? usual;

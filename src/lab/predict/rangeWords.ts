@@ -23,9 +23,9 @@ import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/pre
 import { JITTER } from '../../shared/predict/caveatWords';
 import {
   failureCasesInWords,
-  weaknessInWords,
+  whyUnstable,
   type FailureCase,
-  type Weakness,
+  type Instability,
 } from '../../shared/predict/failureCase';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
 import type { OtherRate } from '../../shared/predict/rateCaveats';
@@ -56,13 +56,13 @@ export interface JitteredChoice {
   readonly better: AdvicePoint | null;
 }
 
-export interface Weaknesses {
-  /** The weaknesses of the current range that the recommended one does not have. */
-  readonly cured: readonly Weakness[];
-  /** The weaknesses of the recommended range. Empty unless a downtime goal needs a shorter minimum, or no setting holds. */
-  readonly left: readonly Weakness[];
-  /** See `RangeSearch.decidingWeakness`. */
-  readonly deciding: Weakness | null;
+export interface Instabilities {
+  /** The instabilities of the current range that the recommended one does not have. */
+  readonly cured: readonly Instability[];
+  /** The instabilities of the recommended range. Empty unless a downtime goal needs a shorter minimum, or no setting holds. */
+  readonly left: readonly Instability[];
+  /** See `RangeSearch.decidingInstability`. */
+  readonly deciding: Instability | null;
 }
 
 interface Finding
@@ -78,7 +78,7 @@ interface Finding
   readonly badDay: BadDay;
   /** The preferred range on a bad day, if a fragile one is kept; otherwise null. */
   readonly widerOnBadDay: BadDay | null;
-  readonly weaknesses: Weaknesses;
+  readonly instabilities: Instabilities;
   /** The best range without the downtime goal, if the minimum was lowered for that goal; otherwise null. */
   readonly unlowered: AdvicePoint | null;
   /** Null unless the current range is kept, and owes its few split votes to a constant latency. */
@@ -205,7 +205,7 @@ function splitsInWords(before: Outlook, after: Outlook): string {
 }
 
 /** Says under which failure cases the recommended range keeps no stable leader, and why it is recommended all the same. */
-function givenUp({ recommended, unlowered, weaknesses: { left } }: Finding): string[] {
+function givenUp({ recommended, unlowered, instabilities: { left } }: Finding): string[] {
   if (left.length === 0) return [];
   const [range, when] = [rangeInWords(recommended), failureCasesInWords(left)];
   if (unlowered === null) return [`No setting keeps a stable leader ${when}, and nor does ${range}.`];
@@ -236,7 +236,7 @@ function priceInWords(goal: AdviceGoal, { outlook }: AdvicePoint, needed: Advice
 
 function whyMinAndHeartbeat(finding: Finding): string[] {
   const { goal, current, recommended, shortestMinMs, lacksHeadroom, areStallsAssumed } = finding;
-  const { deciding } = finding.weaknesses;
+  const { deciding } = finding.instabilities;
   const { minMs, heartbeatMs } = recommended;
   if (minMs === current.minMs && heartbeatMs === current.heartbeatMs) return [];
   if (minMs < current.minMs && goal.p99DowntimeMs === Infinity)
@@ -276,7 +276,7 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
       : [
           `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${causes[mainCauseOf(spurious)]})`,
         ]),
-    ...(deciding === null ? [] : [weaknessInWords(deciding, 'a smaller change')]),
+    ...(deciding === null ? [] : [whyUnstable(deciding, 'a smaller change')]),
   ];
   const spare = `${percentTick(HEADROOM - 1)} headroom`;
   if (reasons.length > 0)

@@ -18,13 +18,13 @@ import {
 } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
-import { curedWeaknesses } from '../../shared/predict/failureCase';
+import { curedInstabilities } from '../../shared/predict/failureCase';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';
 import { FINE } from './rangeSample';
 import { RangeSearch, type Choice } from './rangeSearch';
-import { recommendationInWords, tradeOf, type JitteredChoice, type Weaknesses } from './rangeWords';
+import { recommendationInWords, tradeOf, type JitteredChoice, type Instabilities } from './rangeWords';
 import { jitterCaveat } from './rateCaveats';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, withShownFigures } from './shownFigures';
@@ -57,7 +57,7 @@ interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
   readonly choice: Choice | null;
   /** Whether the current timeouts lack the headroom for a stated stall that the new ones have. */
   readonly lacksHeadroom: boolean;
-  readonly weaknesses: Weaknesses;
+  readonly instabilities: Instabilities;
 }
 
 /**
@@ -78,26 +78,26 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
   const search = new RangeSearch(model, goal, timeouts);
   const choice = search.best();
   const current = search.point(timeouts, FINE);
-  const ofCurrent = search.weaknessesOf(current);
+  const ofCurrent = search.instabilitiesOf(current);
   const ifKept = { cured: [], left: ofCurrent, deciding: null };
   if (choice === null) {
     const recommended = { ...current, feasible: false };
-    return { current, recommended, choice, lacksHeadroom: false, weaknesses: ifKept };
+    return { current, recommended, choice, lacksHeadroom: false, instabilities: ifKept };
   }
   const { point } = choice;
   const lacksHeadroom = !search.hasHeadroom(current) && search.hasHeadroom(point);
-  const left = search.weaknessesOf(point);
-  const cured = curedWeaknesses(ofCurrent, left);
+  const left = search.instabilitiesOf(point);
+  const cured = curedInstabilities(ofCurrent, left);
   const isAllowed =
     current.minMs >= model.shortestMinMs &&
     !lacksHeadroom &&
     cured.length === 0 &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
   const keeps = isAllowed && !isWorthChanging(resultOf(current, model), resultOf(point, model));
-  if (keeps) return { current, recommended: current, choice, lacksHeadroom, weaknesses: ifKept };
-  const weaknesses = { cured, left, deciding: search.decidingWeakness(point) };
+  if (keeps) return { current, recommended: current, choice, lacksHeadroom, instabilities: ifKept };
+  const instabilities = { cured, left, deciding: search.decidingInstability(point) };
   const feasible = current.feasible && cured.length === 0;
-  return { current: { ...current, feasible }, recommended: point, choice, lacksHeadroom, weaknesses };
+  return { current: { ...current, feasible }, recommended: point, choice, lacksHeadroom, instabilities };
 }
 
 /**
@@ -108,7 +108,7 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
  */
 export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL_SAMPLE): Recommendation {
   const { cluster } = question;
-  const { choice, lacksHeadroom, weaknesses, ...chosen } = chooseRange(question);
+  const { choice, lacksHeadroom, instabilities, ...chosen } = chooseRange(question);
   const limited = { ...size, budgetEvents: undefined };
   const shown = (point: AdvicePoint): AdvicePoint => withShownFigures(point, cluster, limited);
   const current = withShownFigures(chosen.current, cluster, size);
@@ -132,7 +132,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     recommended,
     forSplitLimit: choice.forSplitLimit && shown(choice.forSplitLimit),
     badDay: badDayOf(withTimeouts(cluster, recommended), limited),
-    hardship: weaknesses.deciding && (weaknesses.cured[0] ?? weaknesses.deciding),
+    hardship: instabilities.deciding && (instabilities.cured[0] ?? instabilities.deciding),
     fragileWidthMs: rangeModel(cluster).fragileWidthMs(recommended),
   };
   const keepsFragile = keeps && current.maxMs - current.minMs < found.fragileWidthMs;
@@ -142,7 +142,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
     widerOnBadDay: keepsFragile ? badDayOf(withTimeouts(cluster, choice.preferred), limited) : null,
-    weaknesses,
+    instabilities,
     unlowered: choice.unlowered ? shown(choice.unlowered) : null,
     goal: goalsInForce(question),
     shortestMinMs: rangeModel(cluster).shortestMinMs,

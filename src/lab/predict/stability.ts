@@ -10,7 +10,7 @@ import {
   type MinAndHeartbeat,
 } from '../../shared/predict/advice';
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
-import type { Weakness } from '../../shared/predict/failureCase';
+import type { Instability } from '../../shared/predict/failureCase';
 import type { Stability } from '../../shared/predict/stability';
 import { SHORTEST_USUAL_TIMEOUT_MS, type ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
@@ -29,7 +29,7 @@ export function stabilityOf(cluster: ClusterDescription): Stability {
   const failureCases = failureCasesOf(cluster, !isBuiltIn);
   const { minMs } = shortestRange(cluster);
   const isUsuallyStable = isCalmOnUsualDay(cluster, rules) && minMs >= usualVoteMs(cluster);
-  const [hardship] = isUsuallyStable ? failureCases.weaknessesOf(rules) : [];
+  const [hardship] = isUsuallyStable ? failureCases.instabilitiesOf(rules) : [];
   const isUnproven = !isBuiltIn && minMs < SHORTEST_USUAL_TIMEOUT_MS;
   const known = { survivesPauseMs: survivesPauseMs(rules), isFragile: isBuiltIn && isFragile(cluster) };
   if (isUsuallyStable && hardship === undefined) return { ...known, risk: isUnproven ? 'unproven' : null };
@@ -44,10 +44,13 @@ export function stabilityOf(cluster: ClusterDescription): Stability {
  *
  * @param ofSystem the rules of another system; defaults to those of the built-in nodes
  */
-export function firstWeakness(cluster: ClusterDescription, ofSystem?: ElectionRules): Weakness | undefined {
+export function firstInstability(
+  cluster: ClusterDescription,
+  ofSystem?: ElectionRules,
+): Instability | undefined {
   const rules = ofSystem ?? stabilityRules(cluster);
   if (!isCalmOnUsualDay(cluster, rules)) return undefined;
-  return failureCasesOf(cluster, ofSystem !== undefined).weaknessesOf(rules)[0];
+  return failureCasesOf(cluster, ofSystem !== undefined).instabilitiesOf(rules)[0];
 }
 
 export function stabilityIn(experiment: Experiment): Stability {

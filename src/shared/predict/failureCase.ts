@@ -8,7 +8,7 @@ export type FailureCase =
   | { readonly kind: 'bad-day' };
 
 /** The failure case under which a setting does not keep a stable leader, with the figure that shows it. */
-export type Weakness = FailureCase &
+export type Instability = FailureCase &
   (
     | {
         /** The time that a majority can take to reply, which exceeds the timeout. */
@@ -21,12 +21,15 @@ export type Weakness = FailureCase &
 export const CONCESSIONS = ['nothing', 'bad-day', 'lost-site', 'node-down'] as const;
 export type Concession = (typeof CONCESSIONS)[number];
 
-export function isWithin(concession: Concession, weaknesses: readonly FailureCase[]): boolean {
-  return weaknesses.every(({ kind }) => CONCESSIONS.indexOf(kind) <= CONCESSIONS.indexOf(concession));
+export function isWithin(concession: Concession, instabilities: readonly FailureCase[]): boolean {
+  return instabilities.every(({ kind }) => CONCESSIONS.indexOf(kind) <= CONCESSIONS.indexOf(concession));
 }
 
-/** Returns the weaknesses of one setting that another does not have. */
-export function curedWeaknesses(before: readonly Weakness[], after: readonly Weakness[]): Weakness[] {
+/** Returns the instabilities of one setting that another does not have. */
+export function curedInstabilities(
+  before: readonly Instability[],
+  after: readonly Instability[],
+): Instability[] {
   const siteOf = (one: FailureCase): string | null => (one.kind === 'lost-site' ? one.site : null);
   return before.filter(
     (one) => !after.some((other) => other.kind === one.kind && siteOf(other) === siteOf(one)),
@@ -47,13 +50,13 @@ export function failureCasesInWords(failureCases: readonly FailureCase[]): strin
   ].join(', or ');
 }
 
-/** Formats a weakness as a clause that names its assumptions. */
-export function weaknessInWords(weakness: Weakness, subject: string): string {
+/** Formats an instability as a clause that names its assumptions. */
+export function whyUnstable(instability: Instability, subject: string): string {
   const when =
-    weakness.kind === 'bad-day'
-      ? `${failureCasesInWords([weakness])}, with twice the latency and slower writes,`
-      : `${failureCasesInWords([weakness])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`;
-  return 'replyMs' in weakness
-    ? `${when} a majority can take ${duration(weakness.replyMs)} to reply`
-    : `${when} ${subject} would depose healthy leaders (${predictedPerDay(weakness.spuriousPerDay)})`;
+    instability.kind === 'bad-day'
+      ? `${failureCasesInWords([instability])}, with twice the latency and slower writes,`
+      : `${failureCasesInWords([instability])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`;
+  return 'replyMs' in instability
+    ? `${when} a majority can take ${duration(instability.replyMs)} to reply`
+    : `${when} ${subject} would depose healthy leaders (${predictedPerDay(instability.spuriousPerDay)})`;
 }

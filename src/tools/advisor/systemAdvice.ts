@@ -71,7 +71,7 @@ export function findingFor(request: SystemRequest): FindingWithOrigin {
   const { system, present, judge } = strict;
   const inTheWay = [present.setting, ...candidatesFor(system, present.setting, DEFAULT_SHAPE)]
     .filter((setting) => judge.isUsuallyStable(setting))
-    .flatMap((setting) => judge.weaknessesOf(setting)[0]?.kind ?? []);
+    .flatMap((setting) => judge.instabilitiesOf(setting)[0]?.kind ?? []);
   for (const concession of CONCESSIONS.filter((one) => inTheWay.some((kind) => kind === one))) {
     const finding = findingWith(concession, request);
     if (finding.advised.point.feasible) return finding;

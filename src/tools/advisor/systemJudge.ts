@@ -15,7 +15,7 @@ import {
 } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import type { ClusterDescription } from '../../shared/predict/description';
-import { isWithin, type Concession, type Weakness } from '../../shared/predict/failureCase';
+import { isWithin, type Concession, type Instability } from '../../shared/predict/failureCase';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
@@ -127,13 +127,15 @@ export class SystemJudge {
     return survivesPauseMs(elections) >= this.pauseMs;
   }
 
-  weaknessesOf({ elections }: SystemSetting): Weakness[] {
-    return this.#failureCases.weaknessesOf(elections, this.goal.spuriousPerDay);
+  instabilitiesOf({ elections }: SystemSetting): Instability[] {
+    return this.#failureCases.instabilitiesOf(elections, this.goal.spuriousPerDay);
   }
 
   /** Returns the lost site or node after which packet loss causes the most elections, if they exceed the goal. */
-  lossyWeakness({ elections }: SystemSetting): Extract<Weakness, { spuriousPerDay: number }> | undefined {
-    return (this.#lossyFailureCases?.weaknessesOf(elections, this.goal.spuriousPerDay) ?? [])
+  lossyInstability({
+    elections,
+  }: SystemSetting): Extract<Instability, { spuriousPerDay: number }> | undefined {
+    return (this.#lossyFailureCases?.instabilitiesOf(elections, this.goal.spuriousPerDay) ?? [])
       .flatMap((one) => (one.kind !== 'bad-day' && 'spuriousPerDay' in one ? one : []))
       .sort((a, b) => b.spuriousPerDay - a.spuriousPerDay)[0];
   }
@@ -141,11 +143,11 @@ export class SystemJudge {
   /** Whether the advice may change the present setting to this one, as far as stability goes. */
   mayAdvise(setting: SystemSetting): boolean {
     const isLowered = timeoutOf(setting) < this.#presentTimeoutMs;
-    return this.isStable(setting) && !(isLowered && this.lossyWeakness(setting) !== undefined);
+    return this.isStable(setting) && !(isLowered && this.lossyInstability(setting) !== undefined);
   }
 
   survivesFailureCases(setting: SystemSetting): boolean {
-    return isWithin(this.#concession, this.weaknessesOf(setting));
+    return isWithin(this.#concession, this.instabilitiesOf(setting));
   }
 
   isUsuallyStable(setting: SystemSetting): boolean {

@@ -4,7 +4,7 @@ import { goalsInForce, type Advice, type AdviceGoal, type AdvicePoint } from '..
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { settingInWords } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
-import type { Weakness } from '../../shared/predict/failureCase';
+import type { Instability } from '../../shared/predict/failureCase';
 import { isSameSetting } from '../../shared/predict/sameSetting';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
@@ -40,13 +40,13 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
   );
   const provenMs = isUnproven(present.setting, judge) ? Infinity : timeoutOf(present.setting);
   const line = system.needs === null ? [] : lineAround(marked, scaled, stable && timeoutOf(stable));
-  const weaknessesOf = ({ timeoutMs }: TradePoint): Weakness[] =>
-    judge.weaknessesOf(scaledSetting(system, setting, timeoutMs / timeoutOf(setting)));
+  const instabilitiesOf = ({ timeoutMs }: TradePoint): Instability[] =>
+    judge.instabilitiesOf(scaledSetting(system, setting, timeoutMs / timeoutOf(setting)));
   return {
     ...marked,
     isCurrentAssumed: isAssumed,
     line,
-    unstable: unstablePart(line, judge.goal, weaknessesOf),
+    unstable: unstablePart(line, judge.goal, instabilitiesOf),
     addsPreVote: scaledSetting(system, setting, 1).elections.preVote && !present.setting.elections.preVote,
     unprovenBelowMs: Math.min(SHORTEST_USUAL_TIMEOUT_MS, timeoutOf(system.installed), provenMs),
   };
@@ -76,7 +76,7 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
     ...marked,
     isCurrentAssumed,
     line,
-    unstable: unstablePart(line, request.goal, (point) => search.weaknessesOf(point)),
+    unstable: unstablePart(line, request.goal, (point) => search.instabilitiesOf(point)),
     addsPreVote: false,
     unprovenBelowMs: 0,
   };
@@ -86,12 +86,12 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
 function unstablePart(
   line: readonly TradePoint[],
   goal: AdviceGoal,
-  weaknessesOf: (point: TradePoint) => readonly Weakness[],
+  instabilitiesOf: (point: TradePoint) => readonly Instability[],
 ): TradeOff['unstable'] {
   const calm = line.filter(({ outlook }) => outlook.spurious.perDay <= goal.spuriousPerDay);
-  const at = calm.findLastIndex((point) => weaknessesOf(point).length > 0);
+  const at = calm.findLastIndex((point) => instabilitiesOf(point).length > 0);
   const last = calm[at];
-  const [hardship] = last === undefined ? [] : weaknessesOf(last);
+  const [hardship] = last === undefined ? [] : instabilitiesOf(last);
   return last && hardship && { hardship, untilMs: (calm[at + 1] ?? last).timeoutMs };
 }
 

@@ -18,10 +18,10 @@ import {
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import {
-  curedWeaknesses,
+  curedInstabilities,
   failureCasesInWords,
-  weaknessInWords,
-  type Weakness,
+  whyUnstable,
+  type Instability,
 } from '../../shared/predict/failureCase';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { variableInWords } from '../../shared/systems/origin';
@@ -216,18 +216,18 @@ function changed(finding: Finding): Explained {
   ) {
     const proviso =
       assumption === undefined || hasOtherReason(finding) ? '' : `, if your cluster has ${assumption}`;
-    const cured = onlyWeakness(finding);
+    const cured = onlyInstability(finding);
     const aim = cured === undefined ? '' : `, to keep a stable leader even ${failureCasesInWords([cured])}`;
     return { verdict: 'raise', headline: `Raise the timeouts${aim}${proviso}`, why };
   }
   return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
 }
 
-/** Returns the first weakness that the advice cures, if the present setting is stable on a usual day. */
-function onlyWeakness({ judge, present, advised }: Finding): Weakness | undefined {
+/** Returns the first instability that the advice cures, if the present setting is stable on a usual day. */
+function onlyInstability({ judge, present, advised }: Finding): Instability | undefined {
   if (judge.isStable(present.setting) || !judge.isUsuallyStable(present.setting)) return undefined;
-  const left = advised.point.feasible ? judge.weaknessesOf(advised.setting) : [];
-  return curedWeaknesses(judge.weaknessesOf(present.setting), left)[0];
+  const left = advised.point.feasible ? judge.instabilitiesOf(advised.setting) : [];
+  return curedInstabilities(judge.instabilitiesOf(present.setting), left)[0];
 }
 
 /** Whether anything but the model's rate of spurious elections speaks against the present setting. */
@@ -251,9 +251,9 @@ function infeasible(finding: Finding): Explained {
       why,
     };
   }
-  const weakness = onlyWeakness(finding);
-  if (weakness !== undefined && system.needs !== null) {
-    const aim = `to keep a stable leader ${failureCasesInWords([weakness])}`;
+  const instability = onlyInstability(finding);
+  if (instability !== undefined && system.needs !== null) {
+    const aim = `to keep a stable leader ${failureCasesInWords([instability])}`;
     const headline = `No setting meets the goals: relax a goal, and raise the timeouts ${aim}`;
     return { verdict: 'relax-goals', headline, why };
   }
@@ -271,7 +271,7 @@ function limitOf({ system, present, judge }: Finding): string {
   const { p99DowntimeMs, splitVotes } = judge.judge(shortest).point.outlook;
   const splits = splitVotes > judge.goal.splitVotes ? ` and ${percent(splitVotes)} split votes` : '';
   const shorter = candidates[candidates.indexOf(shortest) - 1];
-  const lossy = shorter && judge.isStable(shorter) && judge.lossyWeakness(shorter);
+  const lossy = shorter && judge.isStable(shorter) && judge.lossyInstability(shorter);
   const which =
     shortest === candidates[0]
       ? `within the limits of ${system.name}`
@@ -297,9 +297,11 @@ function problemsOf(finding: Finding): readonly string[] {
       : `${predictedPerDay(spurious.perDay)} according to the model`;
   const missed = judge.goalsWith('fails', present);
   const others = missed.filter((name) => name !== 'spuriousPerDay' && goal[name] !== Infinity);
-  const weakness = onlyWeakness(finding);
+  const instability = onlyInstability(finding);
   return [
-    ...(weakness === undefined ? [] : [`The timeouts are too short: ${weaknessInWords(weakness, subject)}.`]),
+    ...(instability === undefined
+      ? []
+      : [`The timeouts are too short: ${whyUnstable(instability, subject)}.`]),
     ...(judge.survivesPause(present.setting)
       ? []
       : [`With ${subject}, a stall of ${duration(judge.pauseMs)} can cause an election.`]),

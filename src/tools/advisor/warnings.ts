@@ -58,7 +58,7 @@ export function warningsOf(found: Finding): readonly string[] {
 export function givenUp(finding: Finding): string | null {
   const { judge, advised } = finding;
   if (!advised.point.feasible) return null;
-  const left = judge.weaknessesOf(advised.setting);
+  const left = judge.instabilitiesOf(advised.setting);
   if (left.length === 0) return underPacketLoss(finding);
   return judge.goal.p99DowntimeMs < Infinity
     ? `For your downtime goal, this advice gives up a stable leader ${failureCasesInWords(left)}.`
@@ -67,14 +67,14 @@ export function givenUp(finding: Finding): string | null {
 
 /** Gives the elections that packet loss may cause once a site or a node is lost, and the setting that rules them out. */
 function underPacketLoss({ system, judge, advised: { setting } }: Finding): string | null {
-  const weakness = judge.lossyWeakness(setting);
-  if (weakness === undefined) return null;
+  const instability = judge.lossyInstability(setting);
+  if (instability === undefined) return null;
   const safe = candidatesFor(system, setting, DEFAULT_SHAPE).find(
-    (other) => timeoutOf(other) > timeoutOf(setting) && judge.lossyWeakness(other) === undefined,
+    (other) => timeoutOf(other) > timeoutOf(setting) && judge.lossyInstability(other) === undefined,
   );
-  const when = capitalised(failureCasesInWords([weakness]));
+  const when = capitalised(failureCasesInWords([instability]));
   const remedy = safe === undefined ? '' : ` To rule them out, use ${safe.inShort}.`;
-  return `${when}, the packet loss of ${percentTick(judge.request.environment.loss)} may cause spurious elections: ${perDay(weakness.spuriousPerDay)} with ${setting.inShort}. That is an upper estimate, as TCP often recovers sooner than modelled.${remedy}`;
+  return `${when}, the packet loss of ${percentTick(judge.request.environment.loss)} may cause spurious elections: ${perDay(instability.spuriousPerDay)} with ${setting.inShort}. That is an upper estimate, as TCP often recovers sooner than modelled.${remedy}`;
 }
 
 function unreadTimeouts({ isAssumed, unused, present, advised }: Finding): string | null {

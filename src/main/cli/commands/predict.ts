@@ -44,7 +44,7 @@ import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { noteEpisode } from '../pingEpisode';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
-import { weaknessIn, withheldIn } from '../printed/timeoutWarnings';
+import { instabilityWarnings, withheldIn } from '../printed/timeoutWarnings';
 import { systemCluster } from './predictedSystem';
 import { note, print } from '../../../terminal/io/output';
 
@@ -146,7 +146,7 @@ export const predict = command({
           : jitterCaveat(cluster, (varied, size) => predictionOf({ cluster: varied, ...size }).simulated);
     const withheld = withheldIn(question, id, modelled?.setting.elections);
     const isAnswered = withheld.length > 0 || recommendation !== null;
-    const warnings = isAnswered ? withheld : weaknessIn(question, rules);
+    const warnings = isAnswered ? withheld : instabilityWarnings(question, rules);
     const onLoad = id === undefined && prediction.simulated && cappedLoadInWords(cluster);
     const loadCaveats = onLoad ? [`${onLoad} ${FULL_LOAD}`] : [];
     if (flags.json) for (const sentence of [...warnings, ...loadCaveats]) note(sentence);

@@ -1,11 +1,11 @@
 import { preferLeaders } from '../../../lab/predict/preferLeaders';
 import { crashesIfAny } from '../../../lab/predict/predictedCrashes';
-import { firstWeakness } from '../../../lab/predict/stability';
+import { firstInstability } from '../../../lab/predict/stability';
 import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
-import { weaknessInWords } from '../../../shared/predict/failureCase';
+import { whyUnstable } from '../../../shared/predict/failureCase';
 import type { PredictQuestion } from '../../../shared/predict/prediction';
 import { whoWins } from '../../../shared/results/whoWins';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
@@ -42,10 +42,10 @@ export function withheldIn(
  *
  * @param rules the least stable rules of another system
  */
-export function weaknessIn(question: PredictQuestion, rules: ElectionRules | undefined): string[] {
-  const weakness = firstWeakness(question.cluster, rules);
-  if (weakness === undefined) return [];
-  const problem = `These timeouts are predicted not to keep a stable leader: ${weaknessInWords(weakness, 'they')}.`;
+export function instabilityWarnings(question: PredictQuestion, rules: ElectionRules | undefined): string[] {
+  const instability = firstInstability(question.cluster, rules);
+  if (instability === undefined) return [];
+  const problem = `These timeouts are predicted not to keep a stable leader: ${whyUnstable(instability, 'they')}.`;
   return [problem, rules === undefined ? workingRanges(question) : ''].filter((sentence) => sentence !== '');
 }
 
