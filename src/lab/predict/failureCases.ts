@@ -8,7 +8,7 @@ import { siteLosses } from '../../shared/delays/siteLoss';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import {
   isWithin,
-  type Concession,
+  type AcceptedRisk,
   type FailureCase,
   type Instability,
 } from '../../shared/predict/failureCase';
@@ -77,15 +77,15 @@ export class FailureCases {
   }
 
   /**
-   * Whether every instability is within the concession. Quicker than `instabilitiesOf`, as it stops at the first other one and
+   * Whether every instability is within the accepted risk. Quicker than `instabilitiesOf`, as it stops at the first other one and
    * tries the cheap tests first.
    */
   areSurvived(
     rules: ElectionRules,
     limitPerDay: number = DEFAULT_GOAL.spuriousPerDay,
-    concession: Concession = 'nothing',
+    acceptedRisk: AcceptedRisk = 'nothing',
   ): boolean {
-    const cases = this.#cases.filter(({ failureCase }) => !isWithin(concession, [failureCase]));
+    const cases = this.#cases.filter(({ failureCase }) => !isWithin(acceptedRisk, [failureCase]));
     return (
       cases.every((one) => lateReplies(one, rules) === null) &&
       cases.every((one) => deposedLeaders(one, rules, limitPerDay) === null)

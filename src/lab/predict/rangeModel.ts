@@ -14,7 +14,7 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import type { ClusterDescription } from '../../shared/predict/description';
-import type { Concession, Instability } from '../../shared/predict/failureCase';
+import type { AcceptedRisk, Instability } from '../../shared/predict/failureCase';
 import {
   FLAT_FROM_SPLITS,
   preferredRange,
@@ -189,8 +189,8 @@ export class RangeModel {
   }
 
   /** See `FailureCases.areSurvived`. */
-  survivesFailureCases(timeouts: Timeouts, limitPerDay: number, concession: Concession): boolean {
-    return this.#failureCases.areSurvived(this.#rules(timeouts), limitPerDay, concession);
+  survivesFailureCases(timeouts: Timeouts, limitPerDay: number, acceptedRisk: AcceptedRisk): boolean {
+    return this.#failureCases.areSurvived(this.#rules(timeouts), limitPerDay, acceptedRisk);
   }
 
   survivesPauseMs(timeouts: Timeouts): number {

@@ -13,10 +13,10 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import {
-  CONCESSIONS,
+  ACCEPTED_RISKS,
   curedInstabilities,
   isWithin,
-  type Concession,
+  type AcceptedRisk,
   type Instability,
 } from '../../shared/predict/failureCase';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
@@ -139,8 +139,8 @@ export class RangeSearch {
 
   /** Like `#firstStable`, and gives up each failure case in turn only if no timing holds there. */
   #steadiest(timings: readonly MinAndHeartbeat[], size: number): Choice | null {
-    for (const concession of CONCESSIONS) {
-      const choice = this.#firstStable(timings, size, concession);
+    for (const acceptedRisk of ACCEPTED_RISKS) {
+      const choice = this.#firstStable(timings, size, acceptedRisk);
       if (choice !== null) return choice;
     }
     return null;
@@ -151,9 +151,9 @@ export class RangeSearch {
    * Spurious elections depend on the range's width, and the width on the timing, so the two are iterated in turn. Small
    * samples come first, as most timings are discarded.
    */
-  #firstStable(timings: readonly MinAndHeartbeat[], size: number, concession: Concession): Choice | null {
+  #firstStable(timings: readonly MinAndHeartbeat[], size: number, acceptedRisk: AcceptedRisk): Choice | null {
     const isStable = (timeouts: Timeouts): boolean =>
-      this.model.survivesFailureCases(timeouts, this.goal.spuriousPerDay, concession) &&
+      this.model.survivesFailureCases(timeouts, this.goal.spuriousPerDay, acceptedRisk) &&
       this.#isUsuallyStable(timeouts);
     let stage = ROUGH;
     for (let at = 0; at >= 0;) {

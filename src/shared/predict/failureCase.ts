@@ -18,11 +18,13 @@ export type Instability = FailureCase &
   );
 
 /** The failure cases that a setting may fail, from least to most serious. A search accepts one only as a last resort. */
-export const CONCESSIONS = ['nothing', 'bad-day', 'lost-site', 'node-down'] as const;
-export type Concession = (typeof CONCESSIONS)[number];
+export const ACCEPTED_RISKS = ['nothing', 'bad-day', 'lost-site', 'node-down'] as const;
+export type AcceptedRisk = (typeof ACCEPTED_RISKS)[number];
 
-export function isWithin(concession: Concession, instabilities: readonly FailureCase[]): boolean {
-  return instabilities.every(({ kind }) => CONCESSIONS.indexOf(kind) <= CONCESSIONS.indexOf(concession));
+export function isWithin(acceptedRisk: AcceptedRisk, instabilities: readonly FailureCase[]): boolean {
+  return instabilities.every(
+    ({ kind }) => ACCEPTED_RISKS.indexOf(kind) <= ACCEPTED_RISKS.indexOf(acceptedRisk),
+  );
 }
 
 /** Returns the instabilities of one setting that another does not have. */

@@ -1,6 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
 import { goalsInForce, type AdviceRequest, type Alternative } from '../../shared/predict/advice';
-import { CONCESSIONS, type Concession } from '../../shared/predict/failureCase';
+import { ACCEPTED_RISKS, type AcceptedRisk } from '../../shared/predict/failureCase';
 import type { JudgedSetting, SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { SystemId } from '../../shared/systems';
 import type { SystemSetting } from '../../shared/systems/system';
@@ -72,19 +72,19 @@ export function findingFor(request: SystemRequest): FindingWithOrigin {
   const inTheWay = [present.setting, ...candidatesFor(system, present.setting, DEFAULT_SHAPE)]
     .filter((setting) => judge.isUsuallyStable(setting))
     .flatMap((setting) => judge.instabilitiesOf(setting)[0]?.kind ?? []);
-  for (const concession of CONCESSIONS.filter((one) => inTheWay.some((kind) => kind === one))) {
-    const finding = findingWith(concession, request);
+  for (const acceptedRisk of ACCEPTED_RISKS.filter((one) => inTheWay.some((kind) => kind === one))) {
+    const finding = findingWith(acceptedRisk, request);
     if (finding.advised.point.feasible) return finding;
   }
   return strict;
 }
 
-function findingWith(concession: Concession, request: SystemRequest): FindingWithOrigin {
+function findingWith(acceptedRisk: AcceptedRisk, request: SystemRequest): FindingWithOrigin {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
   const { system, setting, isAssumed, origin, mixed, unused, isDefaultInDoubt, unsetVariables } =
     configuration;
-  const judge = new SystemJudge(request, mixed?.weakest ?? setting, concession);
+  const judge = new SystemJudge(request, mixed?.weakest ?? setting, acceptedRisk);
   const present = mixed ? judge.judgeMixed(mixed) : judge.judge(setting);
   const best = bestSetting(system, setting, judge);
   // The shortest setting on every server is a change only if that mends a goal which the mix misses.

@@ -15,7 +15,7 @@ import {
 } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import type { ClusterDescription } from '../../shared/predict/description';
-import { isWithin, type Concession, type Instability } from '../../shared/predict/failureCase';
+import { isWithin, type AcceptedRisk, type Instability } from '../../shared/predict/failureCase';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
@@ -67,7 +67,7 @@ export class SystemJudge {
   readonly #failureCases: FailureCases;
   /** The same with the environment's packet loss. Null if it has none. */
   readonly #lossyFailureCases: FailureCases | null;
-  readonly #concession: Concession;
+  readonly #acceptedRisk: AcceptedRisk;
   readonly #crashes: number;
   /** A hash, because measured delays can have thousands of samples. */
   readonly #environmentKey: string;
@@ -76,9 +76,9 @@ export class SystemJudge {
 
   /**
    * @param present the setting in use when the user observed elections
-   * @param concession the worst failure case that a feasible setting may fail
+   * @param acceptedRisk the worst failure case that a feasible setting may fail
    */
-  constructor(request: AdviceRequest, present: SystemSetting, concession: Concession = 'nothing') {
+  constructor(request: AdviceRequest, present: SystemSetting, acceptedRisk: AcceptedRisk = 'nothing') {
     const { environment, evidence, pauseMs = 0 } = request;
     const cluster = { ...describeAdvised(request), synchronisedHeartbeat: false };
     this.request = request;
@@ -91,7 +91,7 @@ export class SystemJudge {
     this.#spurious = new SpuriousModel(cluster);
     this.#failureCases = systemFailureCases(cluster);
     this.#lossyFailureCases = environment.loss > 0 ? systemFailureCases(cluster, environment.loss) : null;
-    this.#concession = concession;
+    this.#acceptedRisk = acceptedRisk;
     this.#environmentKey = hash(
       'sha256',
       JSON.stringify({ ...environment, stalls: null, writesPerSecond: null }),
@@ -147,7 +147,7 @@ export class SystemJudge {
   }
 
   survivesFailureCases(setting: SystemSetting): boolean {
-    return isWithin(this.#concession, this.instabilitiesOf(setting));
+    return isWithin(this.#acceptedRisk, this.instabilitiesOf(setting));
   }
 
   isUsuallyStable(setting: SystemSetting): boolean {
