@@ -23,7 +23,7 @@ import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousM
  * combined with each other, but nodes that are already down stay down in all.
  */
 
-/** A node that is left under a failure case. */
+/** A node that is left in a failure case. */
 interface Survivor {
   /** The median round trip to its nearest majority. */
   readonly roundTripMs: number;
@@ -66,7 +66,7 @@ export class FailureCases {
   }
 
   /**
-   * Returns each failure case under which these rules keep no stable leader. Lost sites come first, and the bad day last.
+   * Returns each case in which these rules keep no stable leader. Lost sites come first, and the bad day last.
    *
    * @param limitPerDay the most spurious elections per day. A bad day is rare, so its limit is at least the default.
    */
@@ -77,8 +77,8 @@ export class FailureCases {
   }
 
   /**
-   * Whether every instability is within the accepted risk. Quicker than `instabilitiesOf`, as it stops at the first other one and
-   * tries the cheap tests first.
+   * Whether every instability is within the accepted risk. Quicker than `instabilitiesOf`, as it stops at the first
+   * other one and tries the cheap tests first.
    */
   areSurvived(
     rules: ElectionRules,
@@ -142,7 +142,7 @@ function deposedLeaders(
 }
 
 /**
- * Returns the failure cases of another system, at the median delays and without stalls, for which its advice has headroom.
+ * Returns another system's failure cases, at the median delays and without stalls, for which its advice has headroom.
  *
  * @param loss defaults to none, because the model of TCP under loss is an upper estimate that would multiply timeouts
  */

@@ -81,8 +81,8 @@ export class RangeSearch {
   }
 
   /**
-   * Returns the instability that forced the search on to the chosen minimum and heartbeat: that of the last setting before
-   * them which is stable on a usual day. Null if the usual day alone decided.
+   * Returns the instability that forced the search on to the chosen minimum and heartbeat: that of the last setting
+   * before them which is stable on a usual day. Null if the usual day alone decided.
    */
   decidingInstability(chosen: Timeouts): Instability | null {
     const timings = this.#timingsFromCurrent();

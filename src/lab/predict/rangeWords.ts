@@ -59,7 +59,7 @@ export interface JitteredChoice {
 export interface Instabilities {
   /** The instabilities of the current range that the recommended one does not have. */
   readonly cured: readonly Instability[];
-  /** The instabilities of the recommended range. Empty unless a downtime goal needs a shorter minimum, or no setting holds. */
+  /** Those of the recommended range. Empty unless a downtime goal needs a shorter minimum, or no setting holds. */
   readonly left: readonly Instability[];
   /** See `RangeSearch.decidingInstability`. */
   readonly deciding: Instability | null;
@@ -204,7 +204,7 @@ function splitsInWords(before: Outlook, after: Outlook): string {
     : `${splitVotesInWords(after)} split votes instead of ${splitVotesInWords(before)}`;
 }
 
-/** Says under which failure cases the recommended range keeps no stable leader, and why it is recommended all the same. */
+/** Says in which failure cases the recommended range keeps no stable leader, and why it is still recommended. */
 function givenUp({ recommended, unlowered, instabilities: { left } }: Finding): string[] {
   if (left.length === 0) return [];
   const [range, when] = [rangeInWords(recommended), failureCasesInWords(left)];

@@ -39,8 +39,8 @@ export function stabilityOf(cluster: ClusterDescription): Stability {
 }
 
 /**
- * Returns the first failure case under which a cluster keeps no stable leader, unless its usual rate of spurious elections
- * tells that already.
+ * Returns the first failure case in which a cluster keeps no stable leader, unless its usual rate of spurious
+ * elections tells that already.
  *
  * @param ofSystem the rules of another system; defaults to those of the built-in nodes
  */

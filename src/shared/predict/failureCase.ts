@@ -17,7 +17,7 @@ export type Instability = FailureCase &
     | { readonly spuriousPerDay: number }
   );
 
-/** The failure cases that a setting may fail, from least to most serious. A search accepts one only as a last resort. */
+/** The failure cases in which a setting may be unstable, least serious first. A search accepts one as a last resort. */
 export const ACCEPTED_RISKS = ['nothing', 'bad-day', 'lost-site', 'node-down'] as const;
 export type AcceptedRisk = (typeof ACCEPTED_RISKS)[number];
 

@@ -10,7 +10,7 @@ export interface Stability {
    * return, or it is shorter than the advisor accepts for another system without evidence from production.
    */
   readonly risk: 'unstable' | 'unproven' | null;
-  /** The first failure case under which the range is unstable. Undefined if it is stable, or unstable on a usual day. */
+  /** The first failure case in which the range is unstable. Undefined if it is stable, or unstable on a usual day. */
   readonly hardship?: FailureCase | undefined;
   /** The nearest minimum and heartbeat that are stable. Set only for an unstable range of the built-in nodes. */
   readonly remedy?: MinAndHeartbeat | undefined;

@@ -24,6 +24,6 @@ export interface TradeOff {
   readonly advised: TradePoint | null;
   /** The timeout below which the advisor does not trust a predicted stability; 0 if there is none. */
   readonly unprovenBelowMs: number;
-  /** The timeout up to which settings on the line fail a failure case although a usual day suits them, if any do. */
+  /** The timeout up to which settings on the line are unstable only in a failure case, if any are. */
   readonly unstable?: { readonly hardship: FailureCase; readonly untilMs: number } | undefined;
 }

@@ -76,7 +76,7 @@ export class SystemJudge {
 
   /**
    * @param present the setting in use when the user observed elections
-   * @param acceptedRisk the worst failure case that a feasible setting may fail
+   * @param acceptedRisk the worst failure case in which a feasible setting may be unstable
    */
   constructor(request: AdviceRequest, present: SystemSetting, acceptedRisk: AcceptedRisk = 'nothing') {
     const { environment, evidence, pauseMs = 0 } = request;

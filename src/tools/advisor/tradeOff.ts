@@ -82,7 +82,7 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
   };
 }
 
-/** Returns the part of a line that lies below the goal for spurious elections, but fails a failure case. */
+/** Returns the part of a line that lies below the goal for spurious elections, but is unstable in a failure case. */
 function unstablePart(
   line: readonly TradePoint[],
   goal: AdviceGoal,

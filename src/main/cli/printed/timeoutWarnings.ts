@@ -37,8 +37,8 @@ export function withheldIn(
 }
 
 /**
- * Returns the warning of `predict` on timeouts that fail a failure case, for answers without a recommendation, and then
- * ranges per node that hold; empty if there is no such failure case.
+ * Returns the warning of `predict` on timeouts that are unstable in a failure case, for answers without a
+ * recommendation, and then ranges per node that hold; empty if there is no such case.
  *
  * @param rules the least stable rules of another system
  */
