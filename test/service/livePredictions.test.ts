@@ -31,7 +31,7 @@ it.each([undefined, 'etcd'])(
     const settings = { ...(system ? usualSettings(system) : FIRST_SETTINGS), nodes: 5 };
     const machine = { roundTripMs: 30.4, roundTripP99Ms: 32, persistMs: null };
     const { predict } = livePredictions(
-      { predict: async (...asked) => computePrediction(...asked) },
+      { predict: (...asked) => Promise.resolve(computePrediction(...asked)) },
       { cluster: { settings, system, machine } },
       { isMeasuring: false },
     );

@@ -21,7 +21,6 @@ import type { ExperimentFile } from '../runs/runFiles';
 import { bootstrapMean } from '../statistics/bootstrap';
 import { dkwHalfWidth } from '../statistics/ecdf';
 import { ascending, quantileInterval } from '../../shared/basics/quantile';
-import { settingsOf } from '../../shared/experiment/liveSettings';
 import { splitVoteRateOf } from '../../shared/results/unknownOutcomes';
 import { summarise } from '../trial/summary';
 

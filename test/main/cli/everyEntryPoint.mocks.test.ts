@@ -87,7 +87,7 @@ const CASES = {
 
 const REFUSED = 'refused';
 
-function flagsOf(settings) {
+function flagsOf(settings: Record<string, string | undefined>) {
   const words = Object.entries(settings).map(([id, value]) => {
     const name = id === 'nodeTimeouts' ? '--node-timeout' : `--${flagOf(id)}`;
     return value === undefined ? '' : value === 'on' ? name : `${name} ${value}`;
