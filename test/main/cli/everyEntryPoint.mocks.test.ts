@@ -87,6 +87,12 @@ const CASES = {
 
 const REFUSED = 'refused';
 
+/** The settings that `predict` takes and `advise` has no flag for. `advise` must take every other one. */
+const NOT_IN_ADVISE = [
+  ...['candidateTimeout', 'nodeTimeouts', 'leader', 'down', 'clients', 'leaseReads', 'durability'],
+  ...['timerNoise', 'timerQuantum', 'timerPhase'],
+];
+
 function flagsOf(settings: Record<string, string | undefined>) {
   const words = Object.entries(settings).map(([id, value]) => {
     const name = id === 'nodeTimeouts' ? '--node-timeout' : `--${flagOf(id)}`;
@@ -128,7 +134,7 @@ async function advised({ preVote, checkQuorum, load, ...others }) {
   const switches = `${preVote ? '' : '--no-pre-vote'} ${checkQuorum ? '' : '--no-check-quorum'}`;
   const rate = load === undefined ? '' : `--write-rate ${load}`;
   const { code, out, err } = await raftLab(`advise ${switches} ${rate} ${flagsOf(others)}`);
-  if (code === 2 && /no (flag|option)|unknown/i.test(err)) return REFUSED;
+  if (code === 2 && err.startsWith('Unknown flag')) return REFUSED;
   const { outlook } = JSON.parse(out).current;
   // The write rate stands for the load's writes, but resets no timers.
   return { ...(load === undefined && failoverIn(outlook)), spuriousPerDay: outlook.spurious.perDay };
@@ -223,11 +229,12 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
       }
     }
     const wrong = Object.entries(answers).filter(([name, answer]) => {
-      if (answer === REFUSED) return name !== 'advise';
+      if (answer === REFUSED) return name !== 'advise' || !NOT_IN_ADVISE.includes(id);
       if (effect === 'unpredicted') return answer.p50Ms === expected.p50Ms;
       return Object.keys(answer).some((key) => answer[key] !== expected[key]);
     });
     expect(engines).not.toEqual([]);
+    if (NOT_IN_ADVISE.includes(id)) expect(answers.advise).toBe(REFUSED);
     expect(Object.fromEntries(wrong), `predict gives ${JSON.stringify(expected)}`).toEqual({});
   });
 });
