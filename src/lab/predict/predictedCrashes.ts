@@ -19,10 +19,10 @@ export const USUAL_SAMPLE: SampleSize = { elections: PREDICTED_ELECTIONS, seed: 
 const kept = new LruCache<SimulatedCrashes | LabError>(8);
 
 type LeftOut =
-  // The election rules have these.
+  // `electionRules` takes the timeouts and the protocol options.
   | ('electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'heartbeatMs' | 'nodeTimeouts' | 'candidateTimeout')
   | ('system' | 'preVote' | 'checkQuorum' | 'leaseReads')
-  // These depose leaders, but change no failover.
+  // Stalls and the write rate affect spurious elections, but no failover.
   | ('stalls' | 'writesPerSecond')
   | CoreOnly;
 

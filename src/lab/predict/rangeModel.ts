@@ -53,8 +53,8 @@ export function usualVoteMs(cluster: ClusterDescription): number {
 }
 
 /**
- * Compares timeouts for plain Raft in one cluster, whatever its own are, and caches its simulations. Its figures choose a range; those
- * that are shown for a setting come from `shownFigures`.
+ * Compares timeouts for plain Raft in one cluster, and caches the simulations. The cluster's own timeouts are ignored.
+ * The model's figures choose a range; the figures that are shown for a setting come from `shownFigures`.
  */
 export class RangeModel {
   readonly cluster: ClusterDescription;

@@ -59,7 +59,10 @@ export interface JitteredChoice {
 export interface Instabilities {
   /** The instabilities of the current range that the recommended one does not have. */
   readonly cured: readonly Instability[];
-  /** Those of the recommended range. Empty unless a downtime goal needs a shorter minimum, or no setting holds. */
+  /**
+   * The instabilities of the recommended range. Empty unless a downtime goal needs a shorter minimum, or no setting
+   * holds.
+   */
   readonly left: readonly Instability[];
   /** See `RangeSearch.decidingInstability`. */
   readonly deciding: Instability | null;

@@ -22,9 +22,9 @@ export function adviceQuestion(request: AdviceRequest): RangeQuestion {
 }
 
 type LeftOut =
-  // A request has these beside its environment.
+  // A request has the system and the timeouts beside its environment.
   | ('system' | 'electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'heartbeatMs')
-  // Becomes `leasesOnly`.
+  // Lease reads become `leasesOnly`.
   | 'leaseReads'
   // The advice is for one range, on nodes that all run and have punctual timers.
   | ('nodeTimeouts' | 'candidateTimeout' | 'down' | 'timerNoise' | 'timerQuantumMs' | 'timerPhase')
