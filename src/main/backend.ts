@@ -9,7 +9,7 @@ import { perform } from '../lab/faults/actions';
 import { caveats, curve, forecast, predict, prefer, recommend } from '../lab/predict/predict';
 import { PendingPredictions } from '../lab/predict/pendingPredictions';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
-import { experimentOf, NO_FAULTS } from '../shared/pools/setup';
+import { NO_FAULTS, predictedExperimentOf } from '../shared/pools/setup';
 import { stabilityOf } from '../lab/predict/stability';
 import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
@@ -41,7 +41,7 @@ import { SweepLog } from '../lab/sweep/sweepLog';
 import { splitVoteTrials, tracedTrials, traceTrial } from '../lab/replay/trialTrace';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import { clusterQuestion } from '../shared/predict/adviceInputs';
-import { describeCluster } from '../shared/predict/description';
+import { describeLive } from '../shared/predict/description';
 import type { Experiment } from '../shared/experiment/experiment';
 import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
@@ -214,13 +214,13 @@ export function labBackend({
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) =>
-        predictions.run((flag) => recommend(clusterQuestion(describeCluster(settings), target), flag)),
+        predictions.run((flag) => recommend(clusterQuestion(describeLive(settings), target), flag)),
       prefer: (request) => predictions.run(() => prefer(request)),
-      stability: (cluster) => Promise.resolve(stabilityOf(describeCluster(cluster))),
-      forecast: ({ settings, system, faults: own = NO_FAULTS }) =>
-        predictions.run((flag) => forecast(experimentOf({ settings, system, own }), flag)),
+      stability: (cluster) => Promise.resolve(stabilityOf(describeLive(cluster))),
+      forecast: ({ settings, system, faults }) =>
+        predictions.run((flag) => forecast(describeLive({ ...settings, ...faults, system }), flag)),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
-        predictions.run((flag) => caveats(experimentOf({ settings, system, own }), flag)),
+        predictions.run((flag) => caveats(predictedExperimentOf({ settings, system, own }), flag)),
       predictCurve: (request) => predictions.run((flag) => curve(request, flag)),
       agreement: (runId) => predictions.run(() => agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) =>

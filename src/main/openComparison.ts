@@ -44,7 +44,7 @@ export async function openComparison(
   const contestants = await Promise.all(
     ranges.map(async (range) => {
       const trials = await summaryBuilderOf(await foldersOf(range.earlier));
-      return { ...range, risks: await risks(range.experiment), trials };
+      return { ...range, risks: await risks(range.described, range.experiment.kind), trials };
     }),
   );
   const runs: (NewRun & { readonly range: (typeof contestants)[number] })[] = [];

@@ -2,7 +2,7 @@ import { version } from '../../package.json';
 import { RunRecorder } from '../../src/lab/runs/recorder';
 import { simulateTrials } from '../../src/lab/simulation/simulateTrials';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
-import { withFast, withPredictedWrite } from '../../src/shared/experiment/chargedWrites';
+import { withFast } from '../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { continuedLimitMs } from '../../src/shared/results/timeLimits';
 import { PATIENCE_MS } from './support';
@@ -22,7 +22,10 @@ export async function storeEarlierTrials(runsFolder: string): Promise<void> {
     const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs };
     const experiment = withFast(experimentSchema.parse({ cluster, seed: 1, trials: EARLIER_TRIALS }), true);
     const recorder = await RunRecorder.create(runsFolder, experiment, { version });
-    const simulated = simulateTrials({ experiment: withPredictedWrite(experiment), runId: recorder.runId });
+    const simulated = simulateTrials({
+      experiment: { ...experiment, engine: 'simulation' },
+      runId: recorder.runId,
+    });
     await Promise.all(Array.from(simulated, ({ trial, terms }) => recorder.append(trial, terms)));
     await recorder.close();
   }

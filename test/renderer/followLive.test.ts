@@ -145,7 +145,7 @@ describe('the Advisor for an implementation of one’s own', () => {
     const { advisor, text } = await own();
     useTuningStore().planSystem('etcd');
     await settle();
-    expect(text()).toContain('Live runs etcd, so only its nodes and network are taken.');
+    expect(text()).toContain('Live runs etcd, so only its nodes, network, disk and stalls are taken.');
     expect(advisor.request).toMatchObject(askedFor({ ...FIRST_SETTINGS, ...LAN }, null));
   });
 });

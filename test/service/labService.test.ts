@@ -255,12 +255,18 @@ describe('a measurement', () => {
     expect(backend.task!.experiment).toMatchObject({ kind: 'steady', name: 'steady', observeMs: 5000 });
   });
 
-  it('applies the requested write time to the nodes', async () => {
+  it.each([
+    [8, { fast: false }, 'fsync'],
+    [8, { fast: true }, 'os'],
+    [8, { fast: true, flush: true }, 'fsync'],
+    [0, { fast: true }, 'os'],
+  ])('has the live cluster’s write time of %i ms with %j', async (ms, mode, durability) => {
     open();
     await pass(50);
-    const persist = { kind: 'fixed', ms: 8 } as const;
-    await lab.api.measure({ ...REQUEST, environment: { persist } });
-    expect(backend.task!.experiment.environment).toMatchObject({ persist });
+    const persist = { kind: 'fixed', ms } as const;
+    await lab.api.retune({ persist });
+    await lab.api.measure({ ...REQUEST, ...mode });
+    expect(backend.task!.experiment).toMatchObject({ cluster: { durability }, environment: { persist } });
   });
 
   it('records per-node and per-link conditions, and is predicted for the voting nodes', async () => {

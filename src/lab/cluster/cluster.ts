@@ -53,8 +53,6 @@ export interface ClusterOptions {
   readonly spawner: Spawner;
   /** Folder for the nodes' logs, created unless durability is `memory`. Nodes recover from any logs already in it. */
   readonly dataFolder: string;
-  /** Minimum duration of a durable write, to simulate a slow disk. Defaults to no added delay. */
-  readonly persist?: Distribution;
   readonly seed: number;
   /** How often nodes report. Defaults to the UI's frame rate. */
   readonly reporting?: Reporting;
@@ -132,7 +130,7 @@ export class Cluster {
     this.whyNoSlowDisk = options.spawner.whyNoSlowDisk;
     this.hosting = options.hosting ?? options.spawner.hosting;
     this.tuning = new Tuning(options.settings, this.system, options.timersHeld);
-    this.disks = new Disks(options.dataFolder, this.tuning, options.persist);
+    this.disks = new Disks(options.dataFolder, this.tuning);
     this.membership = new ClusterMembership(serverIds(options.settings.nodes));
     this.elections = new ElectionReporter(
       () => this.membership.voters.length,
@@ -203,6 +201,7 @@ export class Cluster {
     if (options.settings.durability !== 'memory') await makeSubfolder(options.dataFolder, 2);
     const cluster = new Cluster(options);
     try {
+      if (options.settings.persist) cluster.requireSlowDisks();
       await Promise.all(cluster.servers.map((id) => cluster.recoverNode(id)));
     } catch (error) {
       await cluster.stop();
@@ -246,6 +245,11 @@ export class Cluster {
     if (this.#stopped) throw new LabError('not-running', 'The cluster has been stopped: start a new one.');
   }
 
+  /** @throws LabError `unsupported` if the writes of this cluster's nodes cannot be delayed */
+  requireSlowDisks(): void {
+    if (this.whyNoSlowDisk !== undefined) throw new LabError('unsupported', this.whyNoSlowDisk);
+  }
+
   snapshot(): ClusterSnapshot {
     return {
       settings: this.settings,
@@ -280,10 +284,11 @@ export class Cluster {
 
   /**
    * Changes the running cluster's settings on all nodes simultaneously. Resolves once the change has taken effect.
-   * @throws LabError `bad-argument` if the settings contradict each other
+   * @throws LabError `bad-argument` if the settings contradict each other, or `unsupported` for a write time
    */
   async retune(change: Retune): Promise<void> {
     this.requireOpen();
+    if (change.persist) this.requireSlowDisks();
     await this.#retuned(() => this.tuning.change(change));
   }
 
@@ -342,9 +347,12 @@ export class Cluster {
 
   async #retuned(change: () => Change | null): Promise<void> {
     const delays = this.network.delays;
+    const writeDelay = this.disks.delay;
     const described = change();
     this.guard.expect(this.tuning.slowed);
     if (described === null) return;
+    if (!isDeepStrictEqual(writeDelay, this.disks.delay))
+      for (const id of this.servers) this.sendDiskDelay(id);
     const applyAtMs = this.network.refresh();
     if (!isDeepStrictEqual(delays, this.network.delays)) this.#forgetRoundTrips(applyAtMs, delays);
     for (const id of this.servers)

@@ -11,40 +11,31 @@ import type { Tuning } from './tuning';
 
 export class Disks {
   readonly #folder: string;
-  readonly #tuning: Pick<Tuning, 'slowdown'>;
-  #delay: Distribution;
+  readonly #tuning: Pick<Tuning, 'settings' | 'slowdown'>;
   readonly #own = new Map<NodeId, Distribution>();
 
-  /** @param delay minimum duration of a durable write, for every node without its own delay */
-  constructor(folder: string, tuning: Pick<Tuning, 'slowdown'>, delay: Distribution = NO_DELAY) {
+  constructor(folder: string, tuning: Pick<Tuning, 'settings' | 'slowdown'>) {
     this.#folder = folder;
     this.#tuning = tuning;
-    this.#delay = delay;
   }
 
   get folder(): string {
     return this.#folder;
   }
 
+  /** The minimum duration of a durable write, for every node without its own delay. */
   get delay(): Distribution {
-    return this.#delay;
+    return this.#tuning.settings.persist ?? NO_DELAY;
   }
 
   /** Returns the minimum write time in effect for a node, scaled for slow motion. */
   delayOf(id: NodeId): Distribution {
-    return scaledDelay(this.#own.get(id) ?? this.#delay, this.#tuning.slowdown);
+    return scaledDelay(this.#own.get(id) ?? this.delay, this.#tuning.slowdown);
   }
 
   /** Returns a node's own write delay, or null if it uses the cluster's. */
   ownDelay(id: NodeId): Distribution | null {
     return this.#own.get(id) ?? null;
-  }
-
-  setDelay(delay: Distribution): Change {
-    this.#delay = delay;
-    if (isNone(delay)) return { text: 'Writes run at the disk’s own speed', marker: 'no slow disk' };
-    const words = delayInWords(delay);
-    return { text: `A durable write takes ${words} on every node`, marker: `writes ${words}` };
   }
 
   /** Sets one node's write delay; null restores the cluster's. Returns a description of the change. */

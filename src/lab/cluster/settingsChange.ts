@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { percentTick, rangeInWords } from '../../shared/basics/format';
+import { percentTick, rangeInWords, threeDigits } from '../../shared/basics/format';
 import { isSameLoad, loadInFull, loadShape } from '../../shared/cluster/load';
 import { nodeTimeoutsInShort } from '../../shared/cluster/nodeTimeouts';
 import { TUNABLE, type ClusterSettings, type TunableKey } from '../../shared/cluster/settings';
-import { delayInWords } from '../../shared/delays/delayWords';
+import { delayInShort, delayInWords, delayWithP99 } from '../../shared/delays/delayWords';
 
 /** A description of a change: a sentence for the event log and a short marker for charts. */
 export interface Change {
@@ -39,6 +39,13 @@ const TUNABLES: Readonly<Record<TunableKey, Tunable>> = {
   heartbeatMs: { name: 'heartbeat', inWords: ({ heartbeatMs }) => `${heartbeatMs} ms` },
   latency: { name: 'latency', inWords: ({ latency }) => delayInWords(latency) },
   places: SITES,
+  persist: { name: 'disk write', inWords: ({ persist }) => (persist ? delayWithP99(persist) : 'not stated') },
+  stalls: { name: 'predicted stalls', inWords: stallsInWords },
+  writesPerSecond: {
+    name: 'predicted write rate',
+    inWords: ({ writesPerSecond = null }) =>
+      writesPerSecond === null ? 'not stated' : `${threeDigits(writesPerSecond)}/s`,
+  },
   loss: { name: 'loss', inWords: ({ loss }) => percentTick(loss) },
   preVote: { name: 'PreVote', inWords: ({ preVote }) => onOff(preVote) },
   checkQuorum: { name: 'CheckQuorum', inWords: ({ checkQuorum }) => onOff(checkQuorum) },
@@ -86,6 +93,10 @@ function sitesInWords({ places }: ClusterSettings): string {
   const sites = [...new Set(places?.sites)];
   const names = sites.join(', ') || 'none';
   return names.length <= LONGEST_SITES ? names : `${sites[0] ?? ''} and ${sites.length - 1} more`;
+}
+
+function stallsInWords({ stalls }: ClusterSettings): string {
+  return stalls ? `${threeDigits(stalls.perDay)} per day of ${delayInShort(stalls.duration)}` : 'not stated';
 }
 
 function onOff(on: boolean): string {

@@ -10,6 +10,7 @@ import { timeoutsOf } from '../../shared/predict/advice';
 import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
 import { whyAllUnstable } from '../../shared/predict/stability';
 import type { BestRange } from '../../shared/results/runs/comparison';
+import { describeExperiment } from '../../shared/predict/description';
 import { risks } from '../predict/predict';
 
 /**
@@ -26,7 +27,10 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
     kinds(({ experiment }) => timeoutsOf(experiment.cluster)) === results.length;
   if (!areRivals) return null;
   const judged = await Promise.all(
-    results.map(async (result) => judgedRange(result, await risks(result.experiment), null)),
+    results.map(async (result) => {
+      const { experiment } = result;
+      return judgedRange(result, await risks(describeExperiment(experiment), experiment.kind), null);
+    }),
   );
   const unstable = judged.filter(({ risk }) => risk === 'unstable').map(({ id }) => id);
   const whyNone = whyAllUnstable(judged);

@@ -1,5 +1,4 @@
 import type { Distribution } from '../../shared/delays/distribution';
-import { LabError } from '../../shared/basics/errors';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { TimeoutRange } from '../../shared/cluster/settings';
@@ -42,22 +41,10 @@ export async function setLossBursts(cluster: Cluster, bursts: LossBursts | null)
   await cluster.clock.sleepUntil(applyAtMs);
 }
 
-/** Sets the minimum duration of a durable write on every node that has no per-node override. */
-export function setPersist(cluster: Cluster, delay: Distribution): void {
-  requireSlowDisks(cluster);
-  const change = cluster.disks.setDelay(delay);
-  for (const id of cluster.servers) cluster.sendDiskDelay(id);
-  cluster.events.report({ kind: 'retune', node: null, ...change });
-}
-
 /** Overrides one node's disk write delay, or clears the override if null. The override survives restarts. */
 export function setOwnPersist(cluster: Cluster, id: NodeId, delay: Distribution | null): void {
-  requireSlowDisks(cluster);
+  cluster.requireSlowDisks();
   const change = cluster.disks.setOwnDelay(id, delay);
   cluster.sendDiskDelay(id);
   cluster.events.report({ kind: 'fault', node: id, ...change });
-}
-
-function requireSlowDisks({ whyNoSlowDisk }: Cluster): void {
-  if (whyNoSlowDisk !== undefined) throw new LabError('unsupported', whyNoSlowDisk);
 }

@@ -1,19 +1,19 @@
 import type { Experiment } from '../../shared/experiment/experiment';
-import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { KIND_TRAITS, type ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { FailoverFigures } from '../../shared/predict/advice';
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { Prediction } from '../../shared/predict/prediction';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks, Stability } from '../../shared/predict/stability';
-import { hasCoreOnlySetting, unpredicted } from '../../shared/predict/unpredicted';
+import { hasCoreOnlySetting } from '../../shared/predict/unpredicted';
 import { majorityOf } from '../../shared/basics/ids';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
 import { jitterCaveat, rateCaveatsOf, ticksTogether } from './rateCaveats';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, shownFigures } from './shownFigures';
-import { stabilityIn } from './stability';
+import { stabilityOf } from './stability';
 
 /** Simulated crashes that the rows of a table share, so that many of them still take only a few seconds. */
 const CRASHES = { inAll: 400_000, leastEach: 1000 };
@@ -23,13 +23,19 @@ export function sampleForEachOf(rows: number, inAll: number = CRASHES.inAll): Sa
   return { ...USUAL_SAMPLE, elections: Math.min(USUAL_SAMPLE.elections, share) };
 }
 
-/** Predicts an experiment's leader crashes, on a usual day and on a bad one. */
-export function forecastOf(experiment: Experiment, size = USUAL_SAMPLE): Forecast {
-  const cluster = modelOf(experiment);
+const NO_FORECAST: Forecast = { usual: null, badDay: null };
+
+/** Predicts a cluster's leader crashes, on a usual day and on a bad one. */
+export function forecastFor(cluster: ClusterDescription, size = USUAL_SAMPLE): Forecast {
+  if (!isModelled(cluster)) return NO_FORECAST;
   return {
-    usual: cluster && usualFigures(cluster, size),
-    badDay: cluster === null || cluster.system !== undefined ? null : badDayOf(cluster, size),
+    usual: usualFigures(cluster, size),
+    badDay: cluster.system === undefined ? badDayOf(cluster, size) : null,
   };
+}
+
+export function forecastOf(experiment: Experiment, size = USUAL_SAMPLE): Forecast {
+  return experiment.kind === 'leader-crash' ? forecastFor(describeExperiment(experiment), size) : NO_FORECAST;
 }
 
 function usualFigures(cluster: ClusterDescription, size: SampleSize): FailoverFigures | null {
@@ -38,19 +44,27 @@ function usualFigures(cluster: ClusterDescription, size: SampleSize): FailoverFi
     : figuresOf(predictSystem(cluster.system, { cluster, ...size }, null));
 }
 
-/** Returns an experiment's stability with its predicted p99, which an unstable range does not need in order to lose. */
-export function risksIn(experiment: Experiment, size = USUAL_SAMPLE): Stability & Risks {
-  const stability = stabilityIn(experiment);
+/** Returns a cluster's stability with its predicted p99, which an unstable range does not need in order to lose. */
+export function risksFor(
+  cluster: ClusterDescription,
+  kind: ExperimentKind,
+  size = USUAL_SAMPLE,
+): Stability & Risks {
+  const stability = stabilityOf(cluster);
   if (stability.risk === 'unstable') return stability;
-  const cluster = modelOf(experiment);
-  return { ...stability, predictedP99Ms: (cluster && usualFigures(cluster, size))?.p99DowntimeMs };
+  const figures = isModelled(cluster, kind) ? usualFigures(cluster, size) : null;
+  return { ...stability, predictedP99Ms: figures?.p99DowntimeMs };
+}
+
+export function risksIn(experiment: Experiment, size = USUAL_SAMPLE): Stability & Risks {
+  return risksFor(describeExperiment(experiment), experiment.kind, size);
 }
 
 /** Predicts an experiment's split-vote rate with jitter and on separate ticks, where either matters. */
 export function rateCaveatsIn(experiment: Experiment): RateCaveats {
   const { kind, system, environment } = experiment;
-  const modelled = modelOf(experiment);
-  if (modelled === null)
+  const modelled = describeExperiment(experiment);
+  if (!isModelled(modelled, kind))
     return KIND_TRAITS[kind].elects && ticksTogether(environment) ? { onOwnTicks: null } : {};
   if (system === undefined) return rateCaveatsOf(modelled);
   return jitterCaveat(
@@ -59,15 +73,14 @@ export function rateCaveatsIn(experiment: Experiment): RateCaveats {
   );
 }
 
-/** Returns an experiment's cluster, or null if the failover model does not cover the experiment. */
-function modelOf(experiment: Experiment): ClusterDescription | null {
-  const cluster = describeExperiment(experiment);
-  const isCovered =
-    experiment.kind === 'leader-crash' &&
-    unpredicted(experiment.conditions, cluster.nodes).length === 0 &&
+/** Whether the failover model covers trials of this kind on the cluster. */
+function isModelled(cluster: ClusterDescription, kind: ExperimentKind = 'leader-crash'): boolean {
+  return (
+    kind === 'leader-crash' &&
+    cluster.synchronisedHeartbeat &&
     !hasCoreOnlySetting(cluster) &&
-    cluster.nodes - 1 - cluster.down.length >= majorityOf(cluster.nodes);
-  return isCovered ? cluster : null;
+    cluster.nodes - 1 - cluster.down.length >= majorityOf(cluster.nodes)
+  );
 }
 
 function figuresOf({ simulated }: Prediction): FailoverFigures | null {

@@ -4,11 +4,13 @@ import type { Prediction, PredictQuestion, PreferRequest } from '../../shared/pr
 import type { CurveLine, CurveRequest } from '../../shared/predict/curve';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
+import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
+import type { ClusterDescription } from '../../shared/predict/description';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks } from '../../shared/predict/stability';
 import type { CancelFlag } from './cancellation';
-import { forecastOf, rateCaveatsIn, risksIn } from './forecast';
+import { forecastFor, rateCaveatsIn, risksFor } from './forecast';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
@@ -25,8 +27,8 @@ export interface PredictCalls {
   ): Prediction;
   recommend(question: RangeQuestion, flag?: CancelFlag): Recommendation;
   prefer: typeof settingsPreferring;
-  forecast(experiment: Experiment, flag?: CancelFlag): Forecast;
-  risks(experiment: Experiment): Risks;
+  forecast(cluster: ClusterDescription, flag?: CancelFlag): Forecast;
+  risks(cluster: ClusterDescription, kind: ExperimentKind): Risks;
   caveats(experiment: Experiment, flag?: CancelFlag): RateCaveats;
   curve(request: CurveRequest, flag?: CancelFlag): Promise<CurveLine>;
 }
@@ -64,14 +66,14 @@ export async function prefer({ settings, nodes }: PreferRequest): Promise<Cluste
     : thread.ask((calls) => calls.prefer(settings, nodes));
 }
 
-/** Runs `forecastOf` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
-export async function forecast(experiment: Experiment, flag?: CancelFlag): Promise<Forecast> {
-  return thread === null ? forecastOf(experiment) : thread.ask((calls) => calls.forecast(experiment, flag));
+/** Runs `forecastFor` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
+export async function forecast(cluster: ClusterDescription, flag?: CancelFlag): Promise<Forecast> {
+  return thread === null ? forecastFor(cluster) : thread.ask((calls) => calls.forecast(cluster, flag));
 }
 
-/** Runs `risksIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
-export async function risks(experiment: Experiment): Promise<Risks> {
-  return thread === null ? risksIn(experiment) : thread.ask((calls) => calls.risks(experiment));
+/** Runs `risksFor` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
+export async function risks(cluster: ClusterDescription, kind: ExperimentKind): Promise<Risks> {
+  return thread === null ? risksFor(cluster, kind) : thread.ask((calls) => calls.risks(cluster, kind));
 }
 
 /** Runs `rateCaveatsIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */

@@ -7,7 +7,7 @@ import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { MAX_LOSS, timeoutsOf, withTimeouts, type Timeouts } from '../../shared/predict/advice';
 import { clusterQuestion } from '../../shared/predict/adviceInputs';
 import type { CurveLine, CurveRequest, CurveSample } from '../../shared/predict/curve';
-import { describeCluster } from '../../shared/predict/description';
+import { describeLive } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
@@ -61,7 +61,7 @@ function sampleBetween(nodes: number, isSketch = false): SampleSize {
 }
 
 async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveRequest): Promise<CurveLine> {
-  const cluster = describeCluster(settings);
+  const cluster = describeLive(settings);
   const current = timeoutsOf(settings);
   const isPerNode = hasNodeTimeouts(settings);
   const recommended: Timeouts =
@@ -136,7 +136,7 @@ async function systemLine(
     const size = electionTimeoutMinMs === timeoutMs ? USUAL_SAMPLE : sampleBetween(settings.nodes, isSketch);
     const { simulated } = predictSystem(
       system,
-      { cluster: describeCluster({ ...varied, system }), ...size },
+      { cluster: describeLive({ ...varied, system }), ...size },
       null,
     );
     line.push(...sampleOf(timeoutsOf(varied), simulated, 0));

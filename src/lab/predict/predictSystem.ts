@@ -57,7 +57,7 @@ export function predictSetting(
     ...failoverEnvironment({ ...cluster, synchronisedHeartbeat: false }),
     clientLoadPerSecond: plainLoad(cluster).clientLoadPerSecond,
     // Measured time from one member's decision until another handles its message, excluding the link's delay.
-    persist: delayOf(votesMs),
+    persist: votesMs.length > 0 ? delayOf(votesMs) : cluster.persist,
     handling: delayOf(votesMs),
     // A timer waits for a processor once, a vote four times (sender, relay in, relay out, receiver): hence ms / 4.
     reaction: delayOf(votesMs.flatMap((ms) => OVERSLEPT_MS.map((lateMs) => lateMs + ms / 4))),

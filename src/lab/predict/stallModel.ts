@@ -2,7 +2,7 @@ import { sumSimple as sum } from 'simple-statistics';
 import { longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
-import type { Stalls } from '../../shared/predict/advice';
+import type { Stalls } from '../../shared/cluster/machineSettings';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { meanOfFalling } from './quadrature';

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { TimeoutRange } from '../../shared/cluster/settings';
-import type { Distribution } from '../../shared/delays/distribution';
+import { isNone, type Distribution } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
@@ -18,13 +18,7 @@ import { requirePausable } from '../cluster/pauseGuard';
 import { ruledCluster } from '../faults/actions';
 import { putBackLinks } from '../faults/linkActions';
 import { crash, restart } from '../faults/processActions';
-import {
-  setCandidateRange,
-  setLossBursts,
-  setOwnPersist,
-  setOwnRange,
-  setPersist,
-} from '../faults/retuneActions';
+import { setCandidateRange, setLossBursts, setOwnPersist, setOwnRange } from '../faults/retuneActions';
 import { faultStateOf, liveServers, type FaultState } from '../trial/faultHistory';
 
 interface Adjustments {
@@ -169,7 +163,8 @@ export class ClusterConditions {
     if (!isDeepStrictEqual(candidateRange, tuning.candidateRange)) {
       await setCandidateRange(cluster, candidateRange);
     }
-    if (!isDeepStrictEqual(persist, disks.delay)) setPersist(cluster, persist);
+    if (!isDeepStrictEqual(persist, disks.delay))
+      await cluster.retune({ persist: isNone(persist) ? null : persist });
     if (!isDeepStrictEqual(lossBursts, network.lossBursts)) await setLossBursts(cluster, lossBursts);
     for (const [id, delay] of ownPersists) {
       if (!isDeepStrictEqual(delay, disks.ownDelay(id))) setOwnPersist(cluster, id, delay);

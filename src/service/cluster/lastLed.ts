@@ -2,7 +2,7 @@ import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
 import { whyNoElection } from '../../shared/cluster/noElection';
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
-import { assumedWriteMs } from '../../shared/experiment/chargedWrites';
+import { quickestWriteMs } from '../../shared/experiment/chargedWrites';
 
 /** Time for which a leader must last beyond the longest timeout, ms. A cluster that is too much is halted sooner. */
 const LASTS_MS = 4000;
@@ -23,7 +23,8 @@ export class LastLed {
     if (nowMs < this.#reign.provenAtMs) return;
     this.#reign.provenAtMs = Infinity;
     // A leader from earlier settings can last where no new one could be elected.
-    if (whyNoElection(settings, assumedWriteMs(settings)) === null) this.cluster = { ...settings, system };
+    const cluster = { ...settings, system };
+    if (whyNoElection(settings, quickestWriteMs(cluster)) === null) this.cluster = cluster;
   }
 }
 

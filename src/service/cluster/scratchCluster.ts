@@ -2,14 +2,12 @@ import { randomInt } from 'node:crypto';
 import { Cluster } from '../../lab/cluster/cluster';
 import { memoryFolderWarning, removeDataFolder } from '../../lab/cluster/dataFolder';
 import type { Spawner } from '../../lab/spawn/spawner';
-import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { makeDataFolder } from '../folders';
 import type { StartedCluster } from './liveCluster';
 
 interface ScratchOptions {
   readonly seed?: number | undefined;
-  readonly persist?: Distribution | undefined;
   readonly timersHeld?: boolean;
   /** Writes initial files into the nodes' data folder before the nodes start. */
   readonly prepare?: (dataFolder: string) => Promise<void>;
@@ -22,13 +20,13 @@ interface ScratchOptions {
 export async function startScratchCluster(
   spawner: Spawner,
   settings: ClusterSettings,
-  { seed = randomInt(2 ** 32), persist = NO_DELAY, timersHeld = false, prepare }: ScratchOptions = {},
+  { seed = randomInt(2 ** 32), timersHeld = false, prepare }: ScratchOptions = {},
 ): Promise<StartedCluster<Cluster>> {
   const dataFolder = await makeDataFolder();
   try {
     await prepare?.(dataFolder);
     const warning = await memoryFolderWarning(dataFolder, settings.durability);
-    const cluster = await Cluster.start({ settings, spawner, dataFolder, seed, persist, timersHeld });
+    const cluster = await Cluster.start({ settings, spawner, dataFolder, seed, timersHeld });
     return {
       cluster,
       ...(warning !== null && { warning }),

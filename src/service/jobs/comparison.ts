@@ -1,11 +1,16 @@
 import type { RangeComparison } from '../../shared/contract/calls';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
+import type { ClusterDescription } from '../../shared/predict/description';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { OnCluster } from '../cluster/measuredClusters';
 import type { Measurement } from './measurement';
 
-export type ComparedRange = RangeComparison['ranges'][number] & { readonly experiment: Experiment };
+export type ComparedRange = RangeComparison['ranges'][number] & {
+  readonly experiment: Experiment;
+  /** The live cluster with this range, including the stalls and the write rate that `experiment` lacks. */
+  readonly described: ClusterDescription;
+};
 
 export type ComparisonRule = Pick<RangeComparison, 'target' | 'mayContinue'>;
 

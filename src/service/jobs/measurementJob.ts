@@ -26,6 +26,7 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { NO_FAULTS, sameTimeouts } from '../../shared/pools/setup';
 import { timeoutsOf, timingAt, type Timeouts } from '../../shared/predict/advice';
+import { describeLive } from '../../shared/predict/description';
 import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
 import type { OnCluster } from '../cluster/measuredClusters';
@@ -148,7 +149,8 @@ export class MeasurementJob<C extends LiveCluster> {
       const request = { ...method, trials: DEFAULT_MAX_TRIALS, withoutFaults: true };
       const withExperiments = ranges.map((range) => {
         const settings = { ...snapshot.settings, ...timingAt(range.timeouts, snapshot.settings) };
-        return { ...range, experiment: experimentOn({ ...snapshot, settings }, request) };
+        const described = describeLive({ ...settings, system: snapshot.system });
+        return { ...range, described, experiment: experimentOn({ ...snapshot, settings }, request) };
       });
       const { runs, compare } = await this.backend.openComparison(withExperiments, { target, mayContinue });
       return {
@@ -276,7 +278,7 @@ function experimentOn(
   });
   if (parsed.success) {
     const experiment = withDefaultCap(
-      flush === true ? parsed.data : withChargedWrites(parsed.data, request.environment !== undefined),
+      flush === true ? parsed.data : withChargedWrites(parsed.data, Boolean(cluster.settings.persist)),
     );
     requireLeader(experiment);
     return withStretch(experiment);

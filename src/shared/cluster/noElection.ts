@@ -41,6 +41,9 @@ export function whyNoElection(
     .map(chanceOf)
     .reduce((a, b) => (b.waitMs - b.voteMs > a.waitMs - a.voteMs ? b : a));
   if (waitMs >= voteMs) return null;
-  const remedy = voteMs < MAX_TIMEOUT_MS && !areTimeoutsFixed ? 'Raise the timeouts.' : 'Lower the latency.';
-  return `No leader can be elected: a vote takes at least ${inMs(voteMs)}, but candidates give up within ${inMs(waitMs)}. ${remedy}`;
+  const isDisk = 2 * writeMs > voteMs / 2;
+  const faster = isDisk ? 'Use a faster disk.' : 'Lower the latency.';
+  const remedy = voteMs < MAX_TIMEOUT_MS && !areTimeoutsFixed ? 'Raise the timeouts.' : faster;
+  const writes = isDisk ? `, with two disk writes of ${inMs(writeMs)}` : '';
+  return `No leader can be elected: a vote takes at least ${inMs(voteMs)}${writes}, but candidates give up within ${inMs(waitMs)}. ${remedy}`;
 }

@@ -2,7 +2,8 @@ import * as z from 'zod/mini';
 import { distributionSchema, NO_DELAY } from '../delays/distribution';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
 import { MAX_NODES, nodeIdSchema } from '../basics/ids';
-import { isOpenOrClosed, loadShape, NOT_BOTH_LOADS } from './load';
+import { isOpenOrClosed, isSameLoad, loadShape, NOT_BOTH_LOADS, type Load } from './load';
+import { machineShape } from './machineSettings';
 
 export const MAX_TIMEOUT_MS = 60_000;
 
@@ -84,10 +85,10 @@ export const clusterSettingsSchema = z
     z.refine(hasNodeForEachSite, MORE_SITES_THAN_NODES),
     z.refine(isOpenOrClosed, NOT_BOTH_LOADS),
   );
-/** A cluster's settings other than ranges per node. Code that takes this type must not depend on those ranges. */
+/** A cluster's settings other than ranges per node and `MachineSettings`, on which code that takes this type must not depend. */
 export type CommonSettings = z.infer<typeof clusterSettingsSchema>;
 
-const liveShape = { nodeTimeouts: z.optional(z.nullable(nodeTimeoutsSchema)) };
+const liveShape = { nodeTimeouts: z.optional(z.nullable(nodeTimeoutsSchema)), ...machineShape };
 
 /** A cluster that runs or is predicted. `settingsOf` and `asExperimentFields` convert from and to an experiment. */
 export const liveSettingsSchema = z.safeExtend(clusterSettingsSchema, liveShape).check(
@@ -131,6 +132,11 @@ export const FIRST_SETTINGS: ClusterSettings = {
   // A small load is enough to show commits, and each command slows a measurement.
   clientLoadPerSecond: 2,
 };
+
+/** Whether a load is the window's default, which demonstrates commits and says nothing about the user's cluster. */
+export function isDemonstrationLoad(load: Load): boolean {
+  return isSameLoad({ ...load, leaseReads: null }, FIRST_SETTINGS);
+}
 
 /** Extracts the basic timing fields from settings, omitting `candidateTimeout` and `leaseMs`. */
 export function timingOf(s: Timing): Timing {

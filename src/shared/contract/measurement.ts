@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { environmentSchema } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { crashModeSchema, MAX_TRIALS, seedSchema } from '../experiment/fields';
 import { experimentKindSchema } from '../experiment/experimentKinds';
@@ -50,8 +49,6 @@ export const measurementRequestSchema = z
     observeMs: z.number().optional(),
     /** Defaults to a random seed. */
     seed: seedSchema.optional(),
-    /** The minimum duration of durable writes. By default they take as long as the disk needs. */
-    environment: environmentSchema.pick({ persist: true }).optional(),
     name: z.string().trim().min(1).max(80).optional(),
   })
   .refine(({ fast, timeLimitMs }) => fast === true || timeLimitMs === undefined, {

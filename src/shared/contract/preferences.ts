@@ -66,6 +66,8 @@ const advisorSchema = z.object({
   /** The goals that the user set explicitly. Defaults to the goals that differ from their default values. */
   statedGoals: z.array(z.enum(FAILOVER_GOALS)).optional(),
   observed: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
+  /** Per system, the period in which `observed` was counted, ms. Null if the rate was typed, and so counts as exact. */
+  observedForMs: z.partialRecord(systemIdSchema, z.number().positive().nullable()).optional(),
   /** Per system, the longest stall that a setting must survive. */
   pausesMs: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
   goal: adviceGoalSchema,
@@ -80,13 +82,16 @@ const advisorSchema = z.object({
     copiedLatency: z.optional(distributionSchema),
     persistMs: amount,
     persistP99Ms: amount,
+    copiedPersist: z.optional(distributionSchema),
     lossPercent: amount,
     stallsPerDay: amount,
     stallMs: amount,
+    copiedStall: z.optional(distributionSchema),
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
     leasesOnly: adviceEnvironmentSchema.shape.leasesOnly,
     clientLoadPerSecond: adviceEnvironmentSchema.shape.clientLoadPerSecond,
+    assumesLoad: z.boolean().optional(),
     current: timeoutsSchema.optional(),
     writesPerSecond: amount.optional(),
     entered: z.array(z.enum(INPUT_NAMES)).optional(),

@@ -102,6 +102,11 @@ export function delayWithTail(
   return { kind: 'lognormal', medianMs, sigma: Math.min(10, Number(sigma.toFixed(4))) };
 }
 
+/** Returns a delay's p99 for a field. Rounding restores the p99 that `delayWithTail` was given. */
+export function shownP99Ms(d: Distribution): number {
+  return d.kind === 'fixed' ? d.ms : Number(p99Of(d).toPrecision(3));
+}
+
 /** Returns a clause on why `delayWithTail` ignores this p99, or null if the delay has it. */
 export function whyNoTail(medianMs: number, p99Ms: number): string | null {
   if (p99Ms < medianMs) return `it is below the median, so the delay is taken as constant`;

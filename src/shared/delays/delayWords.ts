@@ -1,4 +1,4 @@
-import { medianOf } from './delayTail';
+import { medianOf, p99Of } from './delayTail';
 import { sampleCount, type Distribution } from './distribution';
 import { percentTick, rangeInWords, threeDigits } from '../basics/format';
 
@@ -20,6 +20,12 @@ export function delayInShort(d: Distribution): string {
     case 'spikes':
       return `${delayInShort(d.usual)}, spikes`;
   }
+}
+
+/** Formats a delay by the figures of a dashboard: "5 ms", "12 ms, p99 77 ms". */
+export function delayWithP99(d: Distribution): string {
+  const median = `${rounded(medianOf(d))} ms`;
+  return d.kind === 'fixed' ? median : `${median}, p99 ${rounded(p99Of(d))} ms`;
 }
 
 /** Rounds a delay to three significant digits, but no further than to whole ms. */

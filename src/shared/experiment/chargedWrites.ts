@@ -1,6 +1,8 @@
 import { isNone, NO_DELAY, type Distribution } from '../delays/distribution';
 import type { Experiment } from './experiment';
+import { bestCaseMs } from '../cluster/noElection';
 import type { CommonSettings } from '../cluster/settings';
+import type { WantedCluster } from '../cluster/wantedCluster';
 
 /**
  * This file handles "charged writes". In fast mode a crash loses no page cache, so flushing only adds noise from the
@@ -18,19 +20,14 @@ export function assumedWrite({ durability }: CommonSettings): Distribution | und
   return durability === 'fsync' ? ASSUMED_WRITE : undefined;
 }
 
-export function assumedWriteMs(settings: CommonSettings): number {
-  return assumedWrite(settings) === undefined ? 0 : ASSUMED_WRITE.ms;
+/** Returns the write time of a prediction: the stated one, or else the assumed one. Other systems have none assumed. */
+export function predictedWrite(cluster: WantedCluster): Distribution {
+  return cluster.persist ?? (cluster.system === undefined ? assumedWrite(cluster) : undefined) ?? NO_DELAY;
 }
 
-/**
- * Returns an experiment on real nodes as a prediction simulates it: with its own write time, or else the assumed one.
- * Other systems' writes take no time.
- */
-export function withPredictedWrite(experiment: Experiment): Experiment {
-  const { system, cluster, environment } = experiment;
-  const assumed = system === undefined && isNone(environment.persist) ? assumedWrite(cluster) : undefined;
-  const persist = assumed ?? environment.persist;
-  return { ...experiment, engine: 'simulation', environment: { ...environment, persist } };
+/** Returns the write time that decides whether a vote can arrive in time, ms. */
+export function quickestWriteMs(cluster: WantedCluster): number {
+  return bestCaseMs(predictedWrite(cluster));
 }
 
 /** Replaces a fast experiment's disk flushes with its configured write time, or `ASSUMED_WRITE` if it has none. */

@@ -4,7 +4,7 @@ import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
 import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { WantedCluster } from '../cluster/wantedCluster';
-import { distributionLabel } from '../delays/distribution';
+import { distributionLabel, NO_DELAY } from '../delays/distribution';
 import { placesLabel } from '../delays/placesText';
 import { withFlushes } from '../experiment/chargedWrites';
 import { crashOf } from '../experiment/experiment';
@@ -98,6 +98,7 @@ export function manualTable(elections: readonly ManualElection[]): CsvTable {
       ...VERSION,
       split_terms: splitTerms,
       split_vote: splitTerms === null ? null : Number(splitTerms > 0),
+      persist: distributionLabel(cluster.persist ?? NO_DELAY),
     })),
   );
 }

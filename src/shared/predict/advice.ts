@@ -5,6 +5,7 @@ import { seedSchema } from '../experiment/fields';
 import type { Proportion } from '../basics/estimates';
 import { MAX_NODES, type NodeId } from '../basics/ids';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
+import { stallsSchema, writeRateSchema, type Stalls } from '../cluster/machineSettings';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } from '../cluster/settings';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
@@ -36,8 +37,6 @@ export const DEFAULT_GOAL = {
 export const FAILOVER_GOALS = ['p99DowntimeMs', 'splitVotes'] as const;
 export type FailoverGoal = (typeof FAILOVER_GOALS)[number];
 
-export const MAX_WRITES_PER_SECOND = 1_000_000;
-export const MAX_STALLS_PER_DAY = 1_000_000;
 export const MAX_LOSS = 0.5;
 /** The smallest cluster that survives a crash. */
 export const FEWEST_NODES = 3;
@@ -56,15 +55,10 @@ export const adviceEnvironmentSchema = z
     places: z.optional(z.nullable(placesSchema)),
     persist: distributionSchema,
     /** Log syncs per second on each server. Defaults to the client load, or else `ASSUMED_WRITES_PER_SECOND`. */
-    writesPerSecond: z.number().min(0).max(MAX_WRITES_PER_SECOND).optional(),
+    writesPerSecond: z.optional(writeRateSchema),
     /** Probability that a message is lost, independently for each message. */
     loss: z.number().min(0).max(MAX_LOSS),
-    /** Pauses of a whole node, such as garbage collection, a full disk queue or CPU steal. */
-    stalls: z.strictObject({
-      /** Stalls per node per day. */
-      perDay: z.number().min(0).max(MAX_STALLS_PER_DAY),
-      duration: distributionSchema,
-    }),
+    stalls: stallsSchema,
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
     /** Set if lease reads stand in for CheckQuorum. Followers then ignore candidates, but no leader steps down. */
@@ -74,8 +68,6 @@ export const adviceEnvironmentSchema = z
   })
   .refine(hasNodeForEachSite, MORE_SITES_THAN_NODES);
 export type AdviceEnvironment = z.infer<typeof adviceEnvironmentSchema>;
-
-export type Stalls = AdviceEnvironment['stalls'];
 
 /** The stalls assumed for each node if the user supplies none. */
 export const ASSUMED_STALLS = {

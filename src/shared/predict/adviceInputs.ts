@@ -1,18 +1,11 @@
 import { LabError } from '../basics/errors';
 import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
+import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cluster/machineSettings';
 import { delayWithTail } from '../delays/delayTail';
 import { sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
-import {
-  ASSUMED_STALLS,
-  DEFAULT_GOAL,
-  MAX_LOSS,
-  MAX_STALLS_PER_DAY,
-  MAX_WRITES_PER_SECOND,
-  type AdviceEnvironment,
-  type AdviceRequest,
-} from './advice';
+import { ASSUMED_STALLS, DEFAULT_GOAL, MAX_LOSS, type AdviceEnvironment, type AdviceRequest } from './advice';
 import type { ClusterDescription } from './description';
 import {
   MAX_ELECTIONS_PER_DAY,
@@ -37,7 +30,7 @@ export interface AdviceInputs {
   readonly stall?: DelayInput | undefined;
   readonly loss?: number | undefined;
   readonly writesPerSecond?: number | undefined;
-  /** Whether a client load is given, which is the write rate unless that is given too. */
+  /** Whether the user gave a client load, which is the write rate unless that is given too. */
   readonly hasLoad?: boolean;
   readonly stallsPerDay?: number | undefined;
   readonly observed?: Observation | undefined;

@@ -1,23 +1,25 @@
 import { MS_PER_DAY } from '../basics/quantity';
 import { MAX_CLIENT_LOAD, mostPerSecond, NO_LOAD } from '../cluster/load';
-import type { ClusterSettings, CommonSettings } from '../cluster/settings';
+import type { MachineSettings, Stalls } from '../cluster/machineSettings';
+import { isDemonstrationLoad, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { medianOf } from '../delays/delayTail';
-import { isNone, NO_DELAY, type Distribution } from '../delays/distribution';
+import { isNone, type Distribution } from '../delays/distribution';
 import { decidingLink } from '../delays/places';
-import { assumedWrite } from '../experiment/chargedWrites';
+import { predictedWrite } from '../experiment/chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from '../experiment/conditions';
 import { IDEAL, type Environment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { settingsOf } from '../experiment/liveSettings';
 import { conditionsOfParticipants, nonParticipants } from '../experiment/participants';
-import { ASSUMED_STALLS, ASSUMED_WRITES_PER_SECOND, MOST_LOAD, type Stalls } from './advice';
+import { ASSUMED_STALLS, ASSUMED_WRITES_PER_SECOND, MOST_LOAD } from './advice';
 
 /**
  * All that a user can state about a cluster, with every default resolved. Predictions take a description whole, and a
  * variation is `{ ...cluster, change }`. `down` includes the nodes that are cut off.
  */
-export interface ClusterDescription extends WantedCluster, Environment, Omit<Conditions, 'nodeTimeouts'> {
+export interface ClusterDescription
+  extends Omit<WantedCluster, keyof MachineSettings>, Environment, Omit<Conditions, 'nodeTimeouts'> {
   readonly stalls: Stalls;
   /** Durable writes per second on each node. */
   readonly writesPerSecond: number;
@@ -39,10 +41,10 @@ export type EveryField<LeftOut extends keyof ClusterDescription> = Record<
 
 type Statement = WantedCluster & Partial<Omit<ClusterDescription, keyof WantedCluster | 'assumed'>>;
 
-/** Completes what an entry point knows of a cluster. Other systems' writes take no time unless that is stated. */
+/** Completes what an entry point knows of a cluster. */
 export function describeCluster(stated: Statement): ClusterDescription {
-  const { nodes, system, stalls = ASSUMED_STALLS } = stated;
-  const persist = stated.persist ?? (system === undefined ? assumedWrite(stated) : undefined) ?? NO_DELAY;
+  const { nodes } = stated;
+  const persist = predictedWrite(stated);
   const writeRate = stated.writesPerSecond ?? writeRateOfLoad(stated, persist);
   const conditions = { ...DEFAULT_CONDITIONS, ...stated, nodeTimeouts: [] };
   const { links, slowDisks } = conditionsOfParticipants(nodes, conditions);
@@ -54,10 +56,17 @@ export function describeCluster(stated: Statement): ClusterDescription {
     slowDisks,
     down: [...nonParticipants(nodes, conditions)],
     persist,
-    stalls,
+    stalls: stated.stalls ?? ASSUMED_STALLS,
     writesPerSecond: writeRate ?? ASSUMED_WRITES_PER_SECOND,
     assumed: { persist: !stated.persist, stalls: !stated.stalls, writesPerSecond: writeRate === undefined },
   };
+}
+
+/** Describes the cluster on Live. The write rate of the demonstration load counts as assumed. */
+export function describeLive(live: Statement): ClusterDescription {
+  const cluster = describeCluster(live);
+  const isDemonstrated = typeof live.writesPerSecond !== 'number' && isDemonstrationLoad(live);
+  return isDemonstrated ? { ...cluster, assumed: { ...cluster.assumed, writesPerSecond: true } } : cluster;
 }
 
 export function describeExperiment(experiment: Experiment): ClusterDescription {

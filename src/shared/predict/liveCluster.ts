@@ -1,29 +1,38 @@
-import { percentTick, plural } from '../basics/format';
+import { percentTick, plural, threeDigits } from '../basics/format';
 import { same } from '../basics/same';
 import { isSameLoad } from '../cluster/load';
+import { machineSettingsOf } from '../cluster/machineSettings';
 import { hasNodeTimeouts, withNodeTimeouts } from '../cluster/nodeTimeouts';
+import type { Remark } from '../cluster/remarks';
 import { FIRST_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { NO_DELAY } from '../delays/distribution';
-import { withChargedWrites, withPredictedWrite } from '../experiment/chargedWrites';
+import { predictedWrite, withChargedWrites } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields } from '../experiment/liveSettings';
 import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
 import { SYSTEMS } from '../systems';
 import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
 import { adviceEnvironmentOf } from './adviceEnvironment';
-import { asSimulated, describeCluster } from './description';
+import { asSimulated, describeExperiment, describeLive, type ClusterDescription } from './description';
 
 /**
  * This file converts Live's cluster to an experiment and to the Advisor's inputs. Both take what they simulate from
  * its description, as Live's own predictions do, so that one cluster gets the same figures on every screen.
  */
 
-/** Returns settings for the built-in nodes. Another system's timing does not carry over, only its nodes and network. */
+/** Returns settings for the built-in nodes. Another system's timing does not carry over, only its nodes, network and machines. */
 export function asBuiltIn({ system, ...settings }: WantedCluster): ClusterSettings {
   if (system === undefined) return settings;
   const { nodes, latency, places, loss } = settings;
-  return { ...FIRST_SETTINGS, nodes, latency, ...(places && { places }), loss };
+  return {
+    ...FIRST_SETTINGS,
+    nodes,
+    latency,
+    ...(places && { places }),
+    loss,
+    ...machineSettingsOf(settings),
+  };
 }
 
 function asPredicted(settings: ClusterSettings): ClusterSettings {
@@ -47,7 +56,8 @@ export function loadRemarks(
 }
 
 /** Gives an experiment the live cluster's settings and write time. The experiment's engine must suit the system. */
-export function withLiveCluster(experiment: Experiment, { system, ...settings }: WantedCluster): Experiment {
+export function withLiveCluster(experiment: Experiment, live: WantedCluster): Experiment {
+  const { system, ...settings } = live;
   const { engine, kind, conditions, environment, trialCapMs } = experiment;
   const isSimulated = engine === 'simulation';
   // The rate of commands is the subject of a workload, so it is not capped.
@@ -57,10 +67,37 @@ export function withLiveCluster(experiment: Experiment, { system, ...settings }:
     ...experiment,
     system,
     ...asExperimentFields(isSimulated ? { ...asPredicted(settings), ...rate } : settings, conditions),
-    environment: { ...environment, persist: NO_DELAY },
+    environment: { ...environment, persist: (isSimulated ? predictedWrite(live) : live.persist) ?? NO_DELAY },
   };
-  const timed = isSimulated ? withPredictedWrite(described) : withChargedWrites(described);
+  const timed = withChargedWrites(described, Boolean(live.persist));
   return trialCapMs === defaultCapMs(experiment) ? withDefaultCap(timed) : timed;
+}
+
+/** Says which of the live cluster's settings no experiment can hold, in one sentence each. */
+export function unrecordedRemarks(live: WantedCluster, experiment: Experiment): string[] {
+  const { writesPerSecond } = describeExperiment(experiment);
+  const isRateLost = (live.writesPerSecond ?? writesPerSecond) !== writesPerSecond;
+  return [
+    ...(live.stalls ? ['Live’s stalls are left out: a sweep calculates with the assumed ones.'] : []),
+    ...(isRateLost
+      ? [
+          `Live’s write rate is left out: a sweep calculates with ${threeDigits(writesPerSecond)} writes per second.`,
+        ]
+      : []),
+  ];
+}
+
+/** Returns a note if the advice for the user's disk rests on a write rate that the user did not state. */
+export function writeRateRemarks(live: ClusterSettings): Remark[] {
+  const { checkQuorum, writesPerSecond, assumed } = describeLive(live);
+  if (!checkQuorum || assumed.persist || !assumed.writesPerSecond) return [];
+  return [
+    {
+      level: 'note',
+      brief: `Assumes ${writesPerSecond} writes per second.`,
+      text: `With CheckQuorum, more writes to a slow disk need longer timeouts. The advice assumes ${writesPerSecond} per second: enter your write rate under More settings.`,
+    },
+  ];
 }
 
 export const NETWORK_PARTS = ['nodes', 'links', 'loss'] as const;
@@ -81,14 +118,19 @@ export function differingParts(a: Network, b: Network): NetworkPart[] {
 export interface AdvisedCluster {
   readonly environment: AdviceEnvironment;
   readonly current: Timeouts;
+  readonly assumed: ClusterDescription['assumed'];
 }
 
 /** Returns the live cluster as the Advisor takes it. `networkRemarks` and `timingRemarks` name what differs. */
 export function advisedCluster(live: WantedCluster): AdvisedCluster {
   const settings = withNodeTimeouts(asBuiltIn(live), []);
   const nodes = Math.max(FEWEST_NODES, settings.nodes);
-  const cluster = describeCluster({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) });
-  return { environment: adviceEnvironmentOf(cluster), current: timeoutsOf(settings) };
+  const cluster = describeLive({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) });
+  return {
+    environment: adviceEnvironmentOf(cluster),
+    current: timeoutsOf(settings),
+    assumed: cluster.assumed,
+  };
 }
 
 /** Says in which of its nodes and network `advisedCluster` departs from the live cluster. */
@@ -109,7 +151,7 @@ export function networkRemarks({ nodes, loss }: WantedCluster): string[] {
 export function timingRemarks(live: WantedCluster): string[] {
   if (live.system !== undefined)
     return [
-      `Live runs ${SYSTEMS[live.system].name}, so only its nodes and network are taken. The rest are the defaults of the built-in nodes.`,
+      `Live runs ${SYSTEMS[live.system].name}, so only its nodes, network, disk and stalls are taken. The rest are the defaults of the built-in nodes.`,
     ];
   return [
     ...(hasNodeTimeouts(live) ? ['Live has ranges per node. The advice is for one range on all nodes.'] : []),

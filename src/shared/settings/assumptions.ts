@@ -39,11 +39,13 @@ export function anyLossInWords(
  *
  * @param omitted paths of the settings that have no single known value: those that a sweep varies or an import lacks
  * @param summary the run's summary, which has the measured write time of real nodes
+ * @param write the words for the experiment's write time
  */
 export function assumptionsInWords(
   experiment: Experiment,
   omitted: readonly string[] = [],
   summary: { readonly machine?: { readonly persistMs: number | null } | undefined } | null = null,
+  write = delayInWords(experiment.environment.persist),
 ): string[] {
   const { engine, cluster, environment, stretch } = experiment;
   const isWriteKnown =
@@ -53,16 +55,15 @@ export function assumptionsInWords(
     ? { ...experiment, environment: { ...environment, persist: IDEAL.persist } }
     : experiment;
   return [
-    ...(isWriteKnown ? [writeInWords(experiment, summary?.machine?.persistMs ?? null)] : []),
+    ...(isWriteKnown ? [writeInWords(experiment, write, summary?.machine?.persistMs ?? null)] : []),
     ...switchesInWords(cluster, omitted),
     ...nonDefaults(others, omitted),
     ...(typeof stretch === 'number' && stretch > 1 ? [`clocks ${stretch} × slower`] : []),
   ];
 }
 
-function writeInWords(experiment: Experiment, measuredMs: number | null): string {
+function writeInWords(experiment: Experiment, stated: string, measuredMs: number | null): string {
   const { engine, system, cluster, environment } = experiment;
-  const stated = delayInWords(environment.persist);
   if (engine === 'simulation' || hasChargedWrites(experiment)) return `write ${stated}`;
   // Other systems decide for themselves whether they flush.
   const how = system === undefined ? FLUSHES[cluster.durability] : 'to the real disk';

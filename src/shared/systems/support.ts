@@ -55,7 +55,7 @@ export function whyNotSetAt(path: string, system: MeasuredSystem | undefined): s
 }
 
 export function whyNotSet(setting: keyof ClusterSettings, system: MeasuredSystem | undefined): string | null {
-  return whyNotSetAt(`cluster.${setting}`, system);
+  return whyNotSetAt(`${setting === 'persist' ? 'environment' : 'cluster'}.${setting}`, system);
 }
 
 export function whyNotDone(type: Action['type'], system: MeasuredSystem | undefined): string | null {

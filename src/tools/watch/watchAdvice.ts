@@ -5,7 +5,7 @@ import { MAX_NODES } from '../../shared/basics/ids';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import type { AdviseCommand } from '../../shared/contract/watching';
 import { delayOfSamples, formatDistribution } from '../../shared/delays/distribution';
-import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../../shared/predict/advice';
+import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../../shared/cluster/machineSettings';
 import { MAX_ELECTIONS_PER_DAY } from '../../shared/predict/evidence';
 
 interface Part {

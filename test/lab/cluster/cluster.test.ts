@@ -190,6 +190,25 @@ describe('node processes', () => {
     expect(nodes.forked.filter(({ id, gone }) => id === 2 && !gone)).toHaveLength(1);
   });
 
+  it('a write time reaches every node at once and after a restart, except one with a slow disk of its own', async () => {
+    await startWithLeader();
+    const [persist, own] = [5, 20].map((ms) => ({ kind: 'fixed', ms }) as const);
+    const delays = () =>
+      [1, 2, 3].map(
+        (id) =>
+          nodes.sent.findLast(({ to, message }) => to === id && message.type === 'persist')!.message.delay,
+      );
+    await act({ type: 'slowDisk', node: 2, delay: own });
+    await passing(cluster.retune({ persist }));
+    expect(delays()).toEqual([persist, own, persist]);
+    expect(texts().at(-1)).toBe('Settings changed: disk write not stated → 5 ms');
+    await act({ type: 'crash', node: 3 });
+    await act({ type: 'restart', node: 3 });
+    expect(nodes.node(3).config!.persist).toEqual(persist);
+    await passing(cluster.retune({ persist: null }));
+    expect(delays()).toEqual([NO_DELAY, own, NO_DELAY]);
+  });
+
   it('a node’s own disk delay survives restarts until it is reset', async () => {
     await startWithLeader();
     const delay = { kind: 'fixed', ms: 20 } as const;

@@ -6,7 +6,7 @@ import { predict } from '../../../src/main/cli/commands/predict';
 import { majorityOf, serverIds } from '../../../src/shared/basics/ids';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { siteOf } from '../../../src/shared/delays/places';
-import { withPredictedWrite } from '../../../src/shared/experiment/chargedWrites';
+import { ASSUMED_WRITE } from '../../../src/shared/experiment/chargedWrites';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { onBadDay } from '../../../src/shared/results/rangeRule';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
@@ -55,7 +55,12 @@ function situationsOf(flags) {
     `--engine simulation --kind steady ${flags.replace('--lease-reads', '')} ${load}`,
   );
   const leaseReads = flags.includes('--lease-reads');
-  const usual = withPredictedWrite({ ...given, cluster: { ...given.cluster, leaseReads } });
+  const write = flags.includes('--persist') ? given.environment.persist : ASSUMED_WRITE;
+  const usual = {
+    ...given,
+    cluster: { ...given.cluster, leaseReads },
+    environment: { ...given.environment, persist: write },
+  };
   const { cluster, conditions, environment } = usual;
   const running = serverIds(cluster.nodes).filter((node) => !conditions.down.includes(node));
   const siteAt = (node) => (cluster.places ? siteOf(cluster.places, node) : 'the only site');

@@ -1,10 +1,28 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
-import { forecastOf } from '../../../src/lab/predict/forecast';
+import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
+import { forecastFor, forecastOf } from '../../../src/lab/predict/forecast';
 import { agreementOfRun } from '../../../src/lab/predict/runAgreement';
+import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { withLiveSettings } from '../../../src/renderer/state/advisor/liveEnvironment';
+import { withAdvised } from '../../../src/renderer/state/advisor/triedOnLive';
+import { readDraft } from '../../../src/renderer/state/experiments/draft';
+import { NEW_SWEEP, withLive } from '../../../src/renderer/state/experiments/liveDraft';
 import { LabError } from '../../../src/shared/basics/errors';
+import { FIRST_SETTINGS, liveSettingsSchema } from '../../../src/shared/cluster/settings';
+import { parseDistribution } from '../../../src/shared/delays/distribution';
+import { withFast } from '../../../src/shared/experiment/chargedWrites';
+import { beyondSetup, experimentOf, NO_FAULTS, setupOf } from '../../../src/shared/pools/setup';
+import {
+  adviceRequestSchema,
+  ASSUMED_STALLS,
+  DEFAULT_GOAL,
+  timingAt,
+} from '../../../src/shared/predict/advice';
+import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
+import { describeLive } from '../../../src/shared/predict/description';
+import { loadRemarks, timingRemarks, unrecordedRemarks } from '../../../src/shared/predict/liveCluster';
 import { flagOf, SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
@@ -194,6 +212,66 @@ const ENTRY_POINTS = {
   },
 };
 
+function figuresOf(cluster) {
+  return {
+    ...failoverIn(forecastFor(cluster).usual),
+    spuriousPerDay: expectedSpurious(cluster, null).rate?.perDay ?? null,
+  };
+}
+
+const onLive = (settings) => figuresOf(describeLive(liveSettingsSchema.parse(settings)));
+
+function requestFor(live) {
+  const form = withLiveSettings(FIRST_ENVIRONMENT, live);
+  return adviceRequestSchema.parse({ goal: DEFAULT_GOAL, ...inputsOf(form), current: form.current, seed: 1 });
+}
+
+function triedOn(before, live) {
+  const request = requestFor(live);
+  return withAdvised(before, timingAt(request.current, request.environment), request);
+}
+
+/** Each route takes Live's settings to another screen, and returns its figures and what it says that it left out. */
+const ROUTES = {
+  Live: (live) => [onLive(live), []],
+  'the Advisor that follows Live': (live) => [
+    figuresOf(describeAdvised(requestFor(live))),
+    timingRemarks(live),
+  ],
+  'Try it live': (live) => [onLive(triedOn(live, live)), timingRemarks(live)],
+  'Try it live after a reset': (live) => [onLive(triedOn(FIRST_SETTINGS, live)), timingRemarks(live)],
+  'a new sweep': (live) => {
+    const cell = cellExperiments(readDraft(withLive(NEW_SWEEP, live)).sweep).find(
+      ({ cluster }) => cluster.electionTimeoutMaxMs === live.electionTimeoutMaxMs,
+    );
+    return [calculatedFor(cell), [...loadRemarks(live, cell.cluster), ...unrecordedRemarks(live, cell)]];
+  },
+  'Apply to the live cluster after Measure': (live) => {
+    const run = withFast(experimentOf({ settings: live, system: undefined, own: NO_FAULTS }), true);
+    return [onLive(setupOf(run, { ...live, persist: null, durability: 'fsync' }).settings), beyondSetup(run)];
+  },
+};
+
+/** Per setting, the routes that cannot take it. They must say so, and every other route must give equal figures. */
+const NAMED_BY = {
+  nodeTimeouts: ['the Advisor that follows Live', 'Try it live', 'Try it live after a reset'],
+  leaseReads: ['a new sweep'],
+  clients: ['a new sweep'],
+  stall: ['a new sweep'],
+  writeRate: ['a new sweep'],
+};
+
+function expectOnEveryRoute(id, live, expected) {
+  for (const [name, route] of Object.entries(ROUTES)) {
+    const [figures, remarks] = route(live);
+    if (NAMED_BY[id]?.includes(name)) expect(remarks, name).not.toEqual([]);
+    else expect(figures, name).toEqual(expected);
+  }
+}
+
+/** The settings that `predict` takes and Live has no field for. Live must name them when a run with them is applied. */
+const NOT_ON_LIVE = ['candidateTimeout', 'leader', 'timerNoise', 'timerQuantum', 'timerPhase'];
+
 async function unlessRefused(answer) {
   try {
     return await answer();
@@ -236,5 +314,33 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
     expect(engines).not.toEqual([]);
     if (NOT_IN_ADVISE.includes(id)) expect(answers.advise).toBe(REFUSED);
     expect(Object.fromEntries(wrong), `predict gives ${JSON.stringify(expected)}`).toEqual({});
+
+    if (effect !== undefined) return;
+    const run = experimentIn(`--engine ${engines.at(-1)} ${flagsOf(asked)}`);
+    const { settings: live, own } = setupOf(run);
+    expect(beyondSetup(run).length > 0).toBe(NOT_ON_LIVE.includes(id));
+    // A node that is down is a fault of Live, which no route takes along.
+    if (id === 'down') expect(figuresOf(describeLive({ ...live, ...own }))).toEqual(expected);
+    else if (!NOT_ON_LIVE.includes(id)) expectOnEveryRoute(id, live, expected);
+  });
+});
+
+describe('a setting of Live that no experiment has', () => {
+  const liveWith = (settings) => setupOf(experimentIn(flagsOf(settings))).settings;
+
+  it('stalls give the figures of predict --stall on every route', async () => {
+    const { out } = await raftLab(`predict --json --stall 400 ${flagsOf(BASE)}`);
+    const expected = { ...(await predicted(BASE)), spuriousPerDay: JSON.parse(out).spurious.perDay };
+    const stalls = { ...ASSUMED_STALLS, duration: parseDistribution('400') };
+    expect(expected).not.toEqual(await predicted(BASE));
+    expectOnEveryRoute('stall', { ...liveWith(BASE), stalls }, expected);
+  });
+
+  it('a write rate gives the spurious elections of that load on every route', async () => {
+    const settings = { ...BASE, ...SLOW_DISK };
+    const { spuriousPerDay } = await predicted({ ...settings, load: '50' });
+    const expected = { ...(await predicted(settings)), spuriousPerDay };
+    expect(expected).not.toEqual(await predicted(settings));
+    expectOnEveryRoute('writeRate', { ...liveWith(settings), writesPerSecond: 50 }, expected);
   });
 });

@@ -177,14 +177,12 @@ describe('the advisor screen', () => {
     open.lab.cluster!.retune({ clientLoadPerSecond: 50 });
     await open.pass(99);
     await openAdvisor();
-    await click(open.button('Try it live'));
-    expect(open.lab.cluster!.settings.clientLoadPerSecond).toBe(50);
-    await openAdvisor();
     await measure();
     expect(open.lab.cluster!.settings.clientLoadPerSecond).toBe(0);
     const { persist } = questions()[0]!.environment;
     expect(persist).toMatchObject({ kind: 'lognormal', medianMs: 3 });
-    expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100, environment: { persist } });
+    expect(open.lab.cluster!.settings.persist).toEqual(persist);
+    expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100 });
   });
 
   it('does not use crashes with other write times or with clients for its check', () => {

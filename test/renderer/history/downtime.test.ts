@@ -50,8 +50,14 @@ it('an election has the same split votes in its label and in the CSV of manual e
   for (const fact of section.facts) manual.fact(fact);
   const { columns, rows } = manualTable(manual.list);
   expect(outage.splitVotes).toBe(1);
-  expect(columns.slice(-4)).toEqual(['node_timeouts', 'raft_lab_version', 'split_terms', 'split_vote']);
-  expect(rows[0]!.slice(-2)).toEqual([1, 1]);
+  expect(columns.slice(-5)).toEqual([
+    'node_timeouts',
+    'raft_lab_version',
+    'split_terms',
+    'split_vote',
+    'persist',
+  ]);
+  expect(rows[0]!.slice(-3)).toEqual([1, 1, '0']);
 });
 
 it('the old leader’s return does not lengthen the downtime', () => {

@@ -60,10 +60,6 @@ describe('a measurement request', () => {
       precision: { halfWidth: 0.01, minTrials: 1000 },
       timeLimitMs: 30_000,
     });
-    const persist = { kind: 'fixed', ms: 8 } as const;
-    expect(measurementRequestSchema.parse(requestOf({ ...DEFAULT_OPTIONS, persist })).environment).toEqual({
-      persist,
-    });
   });
 
   it.each([

@@ -16,7 +16,7 @@ import type { RangeComparison } from '../../../src/shared/contract/calls';
 import type { MeasurementRequest } from '../../../src/shared/contract/measurement';
 import { describeCluster } from '../../../src/shared/predict/description';
 
-const { start, lastCall } = oneWindow();
+const { start, opened, lastCall } = oneWindow();
 const textOf = (label) =>
   document.querySelector(`[aria-label="${label}"]`)!.textContent.replaceAll(/\s+/g, ' ').trim();
 /** The large figure's card, followed by the comparison card. */
@@ -66,9 +66,11 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
   });
 });
 
-it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', async () => {
+it('Live names the assumed write time, the switches while it hides the settings, and what a bad day is', async () => {
   await live({ preVote: true });
-  expect(card()).toContain('write 1 ms · PreVote on · CheckQuorum off');
+  expect(card()).toContain('write 1 ms (assumed)');
+  await click(opened().button('Enlarge the split-vote rate'));
+  expect(card()).toContain('write 1 ms (assumed) · PreVote on · CheckQuorum off');
   expect(document.querySelector('th.bad [tabindex]').getAttribute('aria-description')).toMatch(
     /twice the latency, jitter and writes of 10 ms/,
   );
@@ -438,7 +440,7 @@ it.each([
     3,
     /^Split votes at 150–300 ms ?[\d.]+% ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished when.*stopped too early/,
   ],
-  [400, /^Split votes at 150–300 ms ?0% ?Measured.*CheckQuorum off ?23 trials were unfinished\./],
+  [400, /^Split votes at 150–300 ms ?0% ?Measured.*\(assumed\) ?23 trials were unfinished\./],
 ])(
   'a run stopped after %i trials has a headline rate only if they are more than a handful',
   async (trials, expected) => {

@@ -90,9 +90,9 @@ describe('the table on Live', () => {
     expect(table().at(-1)).toMatch(/^300–700 ms current/);
   });
 
-  it('does not give the panel’s stability to a run with its own write time', async () => {
+  it('does not give the panel’s stability to a run with loss bursts', async () => {
     const run = storedRun(300, 58, 1000);
-    const environment = { ...run.experiment.environment, persist: { kind: 'fixed', ms: 100 } };
+    const environment = { ...run.experiment.environment, lossBursts: { meanGapMs: 1000, meanLengthMs: 20 } };
     const { pass } = await live([
       { ...run, experiment: { ...run.experiment, environment } },
       storedRun(500, 12, 1000),

@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { perform } from '../../../lab/faults/actions';
 import type { Cluster } from '../../../lab/cluster/cluster';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
-import type { Distribution } from '../../../shared/delays/distribution';
 import { siteOf } from '../../../shared/delays/places';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { messageOf } from '../../../shared/basics/errors';
@@ -11,6 +10,8 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { experimentOf, NO_FAULTS } from '../../../shared/pools/setup';
 import { monotonicMs } from '../../../shared/basics/time';
+import { bestCaseMs } from '../../../shared/cluster/noElection';
+import { NO_DELAY } from '../../../shared/delays/distribution';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { withheldVotesWarning } from '../../../shared/cluster/withheldVotes';
 import { startScratchCluster } from '../../../service/cluster/scratchCluster';
@@ -60,34 +61,31 @@ export const up = command({
     const experiment = experimentOf({ settings, system: undefined, own: NO_FAULTS });
     notePingFiles(filesOfFlags(flags), [experiment]);
     reportUnusedFlags({ ...flags, persist: undefined }, [experiment]);
-    return upUntilInterrupted(settings, flags, nodeEntry);
+    return upUntilInterrupted({ ...settings, persist: flags.persist }, flags, nodeEntry);
   },
 });
 
 interface Wishes {
   readonly restartAfter: number | undefined;
-  readonly persist: Distribution | undefined;
   readonly seed: number | undefined;
 }
 
 async function upUntilInterrupted(
   settings: ClusterSettings,
-  { restartAfter: restartAfterMs, persist, seed }: Wishes,
+  { restartAfter: restartAfterMs, seed }: Wishes,
   nodeEntry: string,
 ): Promise<number> {
   const withheld = withheldVotesWarning(settings);
   if (withheld !== null) note(stderrColors.yellow(withheld));
-  for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(stderrColors.yellow(text));
+  for (const { level, text } of remarksOn(settings, null, bestCaseMs(settings.persist ?? NO_DELAY)))
+    if (level === 'warning') note(stderrColors.yellow(text));
 
   const startedMs = monotonicMs();
   const {
     cluster,
     warning,
     end: endCluster,
-  } = await startScratchCluster(childSpawner(nodeEntry), settings, {
-    seed,
-    persist,
-  });
+  } = await startScratchCluster(childSpawner(nodeEntry), settings, { seed });
   if (warning !== undefined) note(stderrColors.yellow(warning));
   printNodes(cluster);
   const commands = new ClusterCommands(cluster);

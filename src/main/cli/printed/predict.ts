@@ -41,6 +41,7 @@ import {
   type PredictQuestion,
   type SimulatedCrashes,
 } from '../../../shared/predict/prediction';
+import type { MachineSettings } from '../../../shared/cluster/machineSettings';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
@@ -264,7 +265,9 @@ export function predictionAsJson(
     timerQuantumMs: timerQuantumMs > 0 ? timerQuantumMs : undefined,
     timerPhase: typed.has('timerPhase') ? timerPhase : undefined,
     stalls: cluster.assumed.stalls ? undefined : cluster.stalls,
-  } satisfies { cluster: unknown } & EveryField<keyof ClusterSettings | WithoutFlag>;
+  } satisfies { cluster: unknown } & EveryField<
+    Exclude<keyof ClusterSettings, keyof MachineSettings> | WithoutFlag
+  >;
   const result = {
     ...inputs,
     theory: { ...theory, assumptions },

@@ -8,6 +8,7 @@ import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import type { SystemSetting } from '../../../shared/systems/system';
 import { CHECK_TRIALS, useAdvisorStore } from '../../state/advisor/advisorStore';
+import { membersRemark } from '../../state/advisor/triedOnLive';
 import { useViewStore } from '../../state/view/viewStore';
 import MenuItem from '../../widgets/ui/MenuItem.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
@@ -31,7 +32,7 @@ interface Step {
 
 const tryLive = (timing: Timing): Step => ({
   title: 'Try it live',
-  about: 'Gives the live cluster this timing, and the environment’s size, latency and loss.',
+  about: 'Gives the live cluster this timing and the environment: nodes, network, disk, stalls and load.',
   icon: Radio,
   blocked: advisor.blocked,
   run: () => advisor.tryLive(timing),
@@ -45,11 +46,16 @@ const measureLive = (timing: Timing): Step => ({
   run: () => advisor.measureLive(timing),
 });
 
-function measureMembers({ system }: SystemAdvice, setting: SystemSetting): Step[] {
+function measureMembers({ system, request }: SystemAdvice, setting: SystemSetting): Step[] {
   const members = advisor.membersWith(system, setting);
   if (members === null) return [];
   const { name } = SYSTEMS[system];
-  const about = `Replaces the live cluster with real ${name}, and crashes its leader ${CHECK_TRIALS} times.`;
+  const about = [
+    `Replaces the live cluster with real ${name}, and crashes its leader ${CHECK_TRIALS} times.`,
+    membersRemark(members, request) ?? [],
+  ]
+    .flat()
+    .join(' ');
   const run = () => advisor.measureMembers(members);
   return [{ title: `Measure on ${name}`, about, icon: Server, blocked: advisor.blocked, run }];
 }

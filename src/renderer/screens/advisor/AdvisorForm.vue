@@ -17,11 +17,11 @@ const advisor = useAdvisorStore();
     <SystemFields />
     <FollowLive
       v-model="advisor.followsLive"
-      :label="advisor.system === 'own' ? 'Follow the cluster on Live' : 'Follow Live’s nodes and network'"
+      :label="advisor.system === 'own' ? 'Follow the cluster on Live' : 'Follow Live’s environment'"
       :tip="
         advisor.system === 'own'
           ? 'Advises on the cluster that is set on Live, with its split-vote target, until you edit the timeouts or the environment here.'
-          : 'Takes the node count, latency, sites and loss that you changed on Live, until you edit the environment here.'
+          : 'Takes the node count, latency, sites, loss, disk and stalls that you changed on Live, until you edit the environment here.'
       "
       :remarks="advisor.liveRemarks"
     />

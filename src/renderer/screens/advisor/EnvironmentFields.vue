@@ -2,16 +2,19 @@
 import { Radio } from '@lucide/vue';
 import { computed } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
+import { MAX_WRITES_PER_SECOND } from '../../../shared/cluster/machineSettings';
 import type { DelayFile } from '../../../shared/delays/delayFile';
 import { medianOf, p99Of, whyNoTail } from '../../../shared/delays/delayTail';
+import { delayInWords } from '../../../shared/delays/delayWords';
 import { hasLatencyLink } from '../../../shared/delays/places';
-import { MAX_WRITES_PER_SECOND, MOST_LOAD } from '../../../shared/predict/advice';
+import { MOST_LOAD } from '../../../shared/predict/advice';
 import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import type { InputName } from '../../../shared/predict/evidence';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import PlacesButton from '../../widgets/ui/PlacesButton.vue';
+import { WRITE_LIMITS } from '../../widgets/ui/settingField';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import {
@@ -22,6 +25,8 @@ import {
   withPreset,
   withRoundTrip,
   withRoundTripP99,
+  withStall,
+  withWrite,
   type EnvironmentForm,
 } from '../../state/advisor/environment';
 import MeasurementFiles from './MeasurementFiles.vue';
@@ -81,10 +86,14 @@ const roundTripP99 = computed({
 const roundTripLabel = computed(() =>
   form.value.places !== null && hasLatencyLink(used.value) ? 'Within a site' : 'Round trip',
 );
-const persist = input('persistMs', 'persist', () => medianOf(used.value.persist));
-const persistP99 = input('persistP99Ms', 'persist', () =>
-  files.value.write ? p99Of(used.value.persist) : form.value.persistP99Ms,
-);
+const persist = computed({
+  get: () => medianOf(used.value.persist),
+  set: (persistMs) => (form.value = withWrite(form.value, { persistMs })),
+});
+const persistP99 = computed({
+  get: () => (files.value.write ? p99Of(used.value.persist) : form.value.persistP99Ms),
+  set: (persistP99Ms) => (form.value = withWrite(form.value, { persistP99Ms })),
+});
 const writeRate = input(
   'writesPerSecond',
   'writeRate',
@@ -94,8 +103,25 @@ const writeRate = input(
 );
 const loss = input('lossPercent', 'loss', () => 100 * used.value.loss);
 const stallsPerDay = input('stallsPerDay', 'stallRate', () => used.value.stalls.perDay);
-const stall = input('stallMs', 'stalls', () => form.value.stallMs);
-const load = field('clientLoadPerSecond');
+const stall = computed({
+  get: () => (form.value.copiedStall ? medianOf(form.value.copiedStall) : form.value.stallMs),
+  set: (ms) => (form.value = withStall(form.value, ms)),
+});
+const stallField = computed(() =>
+  form.value.copiedStall
+    ? {
+        label: 'Stall duration',
+        tip: `As on Live: ${delayInWords(form.value.copiedStall)}. The field has the median.`,
+      }
+    : {
+        label: 'Mean stall duration',
+        tip: 'The mean of an exponential distribution: 1% of stalls exceed 4.6 times the mean, and one in a million exceeds 14 times.',
+      },
+);
+const load = computed({
+  get: () => form.value.clientLoadPerSecond ?? 0,
+  set: (clientLoadPerSecond) => (form.value = { ...form.value, clientLoadPerSecond, assumesLoad: false }),
+});
 const preVote = field('preVote');
 const checkQuorum = computed({
   get: () => form.value.checkQuorum,
@@ -116,8 +142,8 @@ const unusedTails = computed(() =>
     small
     :tip="
       hasSystem
-        ? 'Copies the node count, latency, sites and loss that are set on Live.'
-        : 'Copies the settings on Live: nodes, timeouts, latency, sites, loss, write time, load, PreVote and CheckQuorum.'
+        ? 'Copies the node count, latency, sites, loss, disk and stalls that are set on Live.'
+        : 'Copies the settings on Live: nodes, timeouts, latency, sites, loss, disk, stalls, load, PreVote and CheckQuorum.'
     "
     @click="advisor.copyLive()"
   >
@@ -167,10 +193,7 @@ const unusedTails = computed(() =>
       :disabled="Boolean(files.write)"
       hide-label
       label="Durable write, median"
-      unit="ms"
-      :min="0"
-      :max="10000"
-      :step="0.5"
+      v-bind="WRITE_LIMITS.median"
       tip="fsync latency. A candidate syncs once before it requests votes, and each voter before it replies."
     />
     <NumberField
@@ -178,10 +201,7 @@ const unusedTails = computed(() =>
       :disabled="Boolean(files.write)"
       hide-label
       label="Durable write, p99"
-      unit="ms"
-      :min="0"
-      :max="20000"
-      :step="1"
+      v-bind="WRITE_LIMITS.p99"
       tip="1% of writes take longer."
     />
   </div>
@@ -200,14 +220,13 @@ const unusedTails = computed(() =>
     />
     <NumberField
       v-if="!hasSystem"
-      :model-value="load ?? 0"
+      v-model="load"
       label="Client load"
       unit="/s"
       :min="0"
       :max="MOST_LOAD"
       :step="1"
       :tip="`Commands reset the followers’ timers, so a crash is noticed later. A prediction simulates at most ${MOST_LOAD} per second.`"
-      @update:model-value="load = $event"
     />
     <NumberField
       v-model="loss"
@@ -230,12 +249,11 @@ const unusedTails = computed(() =>
     <NumberField
       v-if="!files.stall"
       v-model="stall"
-      label="Mean stall duration"
+      v-bind="stallField"
       unit="ms"
       :min="0"
       :max="60000"
       :step="5"
-      tip="The mean of an exponential distribution: 1% of stalls exceed 4.6 times the mean, and one in a million exceeds 14 times."
     />
     <NumberField
       v-model="nodes"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue';
+import { duration } from '../../../shared/basics/format';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
@@ -23,6 +24,13 @@ const text = computed<string>({
   },
 });
 
+const observedTip = computed(() => {
+  const forMs = advisor.request.evidence?.observed?.forMs;
+  return forMs === undefined
+    ? 'Unplanned elections with the current configuration, averaged over several days. This overrides the model.'
+    : `Counted over ${duration(forMs, 'coarse')}, which leaves the rate uncertain. A rate that you type counts as exact.`;
+});
+
 /** The size that was last taken from a configuration, as opposed to one that the user typed. */
 let adopted: number | null = null;
 
@@ -37,10 +45,6 @@ async function adoptSize(chosen: SystemId, pasted: string, earlier: string): Pro
     return;
   adopted = nodes;
   advisor.form = withEntered({ ...advisor.form, nodes }, 'nodes');
-}
-
-function observe(perDay: number | null): void {
-  if (system.value !== undefined) advisor.observed = { ...advisor.observed, [system.value]: perDay };
 }
 </script>
 
@@ -75,8 +79,8 @@ function observe(perDay: number | null): void {
         :min="0"
         :max="MAX_ELECTIONS_PER_DAY"
         :step="1"
-        tip="Unplanned elections with the current configuration, averaged over several days. This overrides the model."
-        @enter="observe"
+        :tip="observedTip"
+        @enter="advisor.observe(system, $event)"
       />
     </div>
   </template>

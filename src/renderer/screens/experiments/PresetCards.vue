@@ -44,7 +44,7 @@ function start(preset: SweepPreset): void {
         :text="
           sweeps.blocked ??
           sweeps.waitsFor ??
-          'Simulates the built-in nodes as they are set on Live, with one range for all, no clients and the network of this question. Takes a few seconds.'
+          'Simulates the built-in nodes as they are set on Live, with their disk, one range for all and the network of this question, but no clients, faults or stated stalls. Takes a few seconds.'
         "
       >
         <button type="button" class="run" :aria-disabled="sweeps.blocked !== null" @click="start(preset)">

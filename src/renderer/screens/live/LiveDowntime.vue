@@ -6,7 +6,7 @@ import type { Pool } from '../../../shared/pools/pool';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { rangeInWords } from '../../basics/format';
 import { NO_SPREAD } from '../../../shared/results/spread';
-import { sameSetup, setupOf } from '../../../shared/pools/setup';
+import { sameSetup } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { asMeasured, taskInWords } from '../../state/measurement/options';
 import { usePinStore } from '../../state/runs/pinStore';
@@ -63,7 +63,11 @@ const predictedMs = computed(() => prediction.shown.downtimesMs);
 const invitation = computed(() => {
   const { current, options } = measurement;
   if (subject.result !== null) return subject.absence ?? '';
-  if (current?.problem && current.done === 0 && sameSetup(setupOf(current.experiment), tuning.setup)) {
+  if (
+    current?.problem &&
+    current.done === 0 &&
+    sameSetup(tuning.setupOfRun(current.experiment), tuning.setup)
+  ) {
     return current.problem;
   }
   const hasChart = predictedMs.value.length > 0 || overlay.value.rival !== null;

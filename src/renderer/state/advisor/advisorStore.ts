@@ -1,15 +1,13 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { Advice, AdviceRequest } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../../shared/predict/tradeOff';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { messageOf } from '../../../shared/basics/errors';
-import type { Timing } from '../../../shared/cluster/settings';
+import type { ClusterSettings, Timing } from '../../../shared/cluster/settings';
 import { isMeasured, type WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema, SYSTEMS, type SystemId } from '../../../shared/systems';
-import { settingsWith } from '../../../shared/systems/measured';
 import type { SystemSetting } from '../../../shared/systems/system';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { useLabStore } from '../cluster/labStore';
@@ -21,8 +19,9 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { NO_FAULTS } from '../../../shared/pools/setup';
 import { diagnosedInputs } from './diagnosedInputs';
-import { checkedBy, checkedOn, loadIn } from './liveCheck';
+import { checkedBy, checkedOn } from './liveCheck';
 import { rangeOrigin } from './rangeOrigin';
+import { advisedMembers, triedRemarks, withAdvised } from './triedOnLive';
 import type { Measurement } from '../measurement/measurement';
 import { asMeasured, DEFAULT_OPTIONS, requestOf } from '../measurement/options';
 import { useAdvisorInputs, type SystemChoice } from './useAdvisorInputs';
@@ -177,8 +176,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
   /** Returns a cluster of `system` with this setting in the advice's environment; null if unsupported or no advice. */
   function membersWith(system: SystemId, setting: SystemSetting): WantedCluster | null {
     if (advice.value === null || !isMeasured(system)) return null;
-    const { latency, places, loss, nodes } = advice.value.request.environment;
-    return { ...settingsWith(system, setting), latency, places, loss, nodes, clientLoadPerSecond: 0, system };
+    return advisedMembers(system, setting, advice.value.request);
   }
 
   /** Returns the recent measurement of real leader crashes of `system` with this setting, or null. */
@@ -211,39 +209,36 @@ export const useAdvisorStore = defineStore('advisor', () => {
     return judged === undefined ? null : rangeOrigin(SYSTEMS[shown.system].name, judged.setting);
   }
 
-  /** Returns the live cluster's settings with this timing and the request's size, sites, latency and loss. */
-  function clusterWith(timing: Timing, { environment }: AdviceRequest): WantedCluster {
-    const { latency, places = null, loss, nodes } = environment;
-    // The advice is for nodes that share one range.
-    const shared = withNodeTimeouts(tuning.running ?? tuning.settings, []);
-    return { ...shared, ...timing, latency, places, loss, nodes };
+  /** Gives the live cluster this timing and the advice's environment, and says so. Resolves to null if it fails. */
+  async function applyAdvised(timing: Timing, request: AdviceRequest): Promise<ClusterSettings | null> {
+    const before = tuning.running ?? tuning.settings;
+    const after = withAdvised(before, timing, request);
+    const message = [
+      originOf(timing) ?? [],
+      'The live cluster now has the Advisor’s timing and environment.',
+      triedRemarks(before, after, request, measure.target),
+    ];
+    return (await applying.applyUndoably(message.flat().join(' '), after)) ? after : null;
   }
 
   async function tryLive(timing: Timing): Promise<void> {
     if (advice.value === null || blocked.value !== null) return;
-    const message =
-      `${originOf(timing) ?? ''} The live cluster now uses the Advisor’s timing, latency and loss.`.trim();
-    if (await applying.applyUndoably(message, clusterWith(timing, advice.value.request)))
-      view.screen = 'live';
+    if ((await applyAdvised(timing, advice.value.request)) !== null) view.screen = 'live';
   }
 
-  /** Measures real leader crashes with this timing under the advice's assumptions: its load and its write latency. */
+  /** Measures real leader crashes with this timing in the advice's environment. */
   async function measureLive(timing: Timing): Promise<void> {
-    const shown = advice.value;
+    if (advice.value === null || uncheckable.value !== null) return;
     const trials = nextTrials(timing);
-    if (shown === null || uncheckable.value !== null) return;
-    const settings = { ...clusterWith(timing, shown.request), ...loadIn(shown.request) };
-    const origin = originOf(timing);
-    const { persist } = shown.request.environment;
-    const check = requestOf(
-      asMeasured({ ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist }, undefined),
-      { settings, system: undefined, own: NO_FAULTS },
+    const options = asMeasured(
+      { ...measure.options, kind: 'leader-crash', until: 'trials', trials },
+      undefined,
     );
-    if (!(await applying.apply(settings))) return;
+    const settings = await applyAdvised(timing, advice.value.request);
+    if (settings === null) return;
     await makeWay();
     view.screen = 'live';
-    if (origin !== null) useToastStore().done(origin);
-    await measure.start(check);
+    await measure.start(requestOf(options, { settings, system: undefined, own: NO_FAULTS }));
   }
 
   return {

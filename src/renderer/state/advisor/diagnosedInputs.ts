@@ -6,7 +6,7 @@ import type { Distribution } from '../../../shared/delays/distribution';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import type { AdviceRequest } from '../../../shared/predict/advice';
 import { sourceOf, type InputName } from '../../../shared/predict/evidence';
-import { FIRST_ENVIRONMENT, rounded, type EnvironmentForm } from './environment';
+import { FIRST_ENVIRONMENT, rounded, writeFields, type EnvironmentForm } from './environment';
 
 type Inputs = NonNullable<WindowPreferences['advisor']>;
 
@@ -21,6 +21,7 @@ export function diagnosedInputs({ remedy: { advice } }: Diagnosis, present: Inpu
     form: formOf(request),
     presentKeys: { ...present.presentKeys, [system]: request.present ?? '' },
     observed: { ...present.observed, [system]: request.evidence?.observed?.perDay ?? null },
+    observedForMs: { ...present.observedForMs, [system]: request.evidence?.observed?.forMs ?? null },
     pausesMs: { ...present.pausesMs, [system]: request.pauseMs ?? null },
   };
 }
@@ -41,8 +42,8 @@ function formOf({ environment, evidence }: AdviceRequest): EnvironmentForm {
     checkQuorum,
     roundTripMs: rounded(2 * medianOf(latency)),
     roundTripP99Ms: rounded(2 * p99Of(latency)),
-    persistMs: rounded(medianOf(persist)),
-    persistP99Ms: rounded(p99Of(persist)),
+    copiedLatency: latency,
+    ...writeFields(persist),
     lossPercent: rounded(100 * loss),
     files: {
       latency: pings && { ...pings, ...(episode && { episode }) },

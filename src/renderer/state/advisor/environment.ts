@@ -18,7 +18,8 @@ import type { Distribution } from '../../../shared/delays/distribution';
 import { filesInUse, worstOf } from '../../../shared/delays/linkFiles';
 import { UNKNOWN_ROUND_TRIP_MS } from '../../../shared/delays/regions';
 import { placesFor, type Places } from '../../../shared/delays/places';
-import { delayWithTail } from '../../../shared/delays/delayTail';
+import { delayWithTail, medianOf, shownP99Ms } from '../../../shared/delays/delayTail';
+import { scaledDelay } from '../../../shared/delays/scaledDelay';
 
 /** The Advisor form's description of a deployment, in the figures that operators have on their dashboards. */
 export interface EnvironmentForm {
@@ -31,20 +32,26 @@ export interface EnvironmentForm {
   readonly roundTripP99Ms: number;
   /** True if the user entered the median round trip and left the p99 as a preset had it. */
   readonly assumesTail?: boolean | undefined;
-  /** The one-way latency as copied from Live, in its own shape. It applies until a round-trip field is edited. */
+  /** The one-way latency as copied from another screen, in its own shape. It applies until a round-trip field is edited. */
   readonly copiedLatency?: Distribution | undefined;
   readonly persistMs: number;
   readonly persistP99Ms: number;
+  /** The write time as copied from another screen, in its own shape. It applies until a write field is edited. */
+  readonly copiedPersist?: Distribution | undefined;
   readonly lossPercent: number;
   readonly stallsPerDay: number;
   /** Mean stall duration, ms. Durations are exponentially distributed. */
   readonly stallMs: number;
+  /** The stall duration as copied from Live, if it is not exponential. It takes the place of `stallMs`. */
+  readonly copiedStall?: Distribution | undefined;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   /** Set if `checkQuorum` stands for Live's lease reads. It applies until that switch is used. */
   readonly leasesOnly?: true | undefined;
   /** Client commands per second of the user's own implementation. Defaults to none. */
   readonly clientLoadPerSecond?: number | undefined;
+  /** True if the client load is Live's demonstration load, and so no write rate that the user entered. */
+  readonly assumesLoad?: boolean | undefined;
   /** Current timeouts of the user's own implementation. If undefined, the default timeouts are assumed. */
   readonly current?: Timeouts | undefined;
   readonly writesPerSecond?: number | undefined;
@@ -106,9 +113,12 @@ export function inputsOf(
   const { nodes, places, preVote, checkQuorum, clientLoadPerSecond = 0, files = {}, entered = [] } = form;
   const typed = {
     latency: form.copiedLatency ?? delayWithTail(form.roundTripMs / 2, form.roundTripP99Ms / 2),
-    persist: delayWithTail(form.persistMs, form.persistP99Ms),
+    persist: form.copiedPersist ?? delayWithTail(form.persistMs, form.persistP99Ms),
     loss: form.lossPercent / 100,
-    stalls: { perDay: form.stallsPerDay, duration: { kind: 'exponential', meanMs: form.stallMs } },
+    stalls: {
+      perDay: form.stallsPerDay,
+      duration: form.copiedStall ?? { kind: 'exponential', meanMs: form.stallMs },
+    },
   } as const;
   // Preferences of earlier versions store the timeouts without saying which of them were entered.
   const { minMs, maxMs, heartbeatMs } = form.current ?? DEFAULT_TIMEOUTS;
@@ -129,7 +139,7 @@ export function inputsOf(
       stall: files.stall ?? ifEntered('stalls', { delay: typed.stalls.duration }),
       loss: ifEntered('loss', typed.loss),
       writesPerSecond: ifEntered('writeRate', form.writesPerSecond),
-      hasLoad: clientLoadPerSecond > 0,
+      hasLoad: clientLoadPerSecond > 0 && form.assumesLoad !== true,
       stallsPerDay: ifEntered('stallRate', form.stallsPerDay),
       observed,
       timing: TIMING_INPUTS.filter((input) => entered.includes(input) || differsFromDefault[input]),
@@ -190,6 +200,29 @@ export function withRoundTripP99(form: EnvironmentForm, roundTripP99Ms: number):
   return withEntered({ ...form, roundTripP99Ms, assumesTail: false, copiedLatency: undefined }, 'latency');
 }
 
+/** Enters the median or the p99 of the write time, which is then lognormal. */
+export function withWrite(
+  form: EnvironmentForm,
+  part: Partial<Pick<EnvironmentForm, 'persistMs' | 'persistP99Ms'>>,
+): EnvironmentForm {
+  return withEntered({ ...form, ...part, copiedPersist: undefined }, 'persist');
+}
+
+/** Enters the mean of exponential stalls, or the median of copied ones, which keep their shape. */
+export function withStall(form: EnvironmentForm, ms: number): EnvironmentForm {
+  const { copiedStall } = form;
+  return withEntered(
+    { ...form, ...(copiedStall ? { copiedStall: withMedian(copiedStall, ms) } : { stallMs: ms }) },
+    'stalls',
+  );
+}
+
+function withMedian(delay: Distribution, ms: number): Distribution {
+  return delay.kind === 'fixed' || medianOf(delay) === 0
+    ? { kind: 'fixed', ms }
+    : scaledDelay(delay, ms / medianOf(delay));
+}
+
 export function withEntered(form: EnvironmentForm, ...inputs: InputName[]): EnvironmentForm {
   return { ...form, entered: [...new Set([...(form.entered ?? []), ...inputs])] };
 }
@@ -200,7 +233,12 @@ export function withoutEntered(form: EnvironmentForm, ...inputs: InputName[]): E
 
 /** Applies a preset to the form, marking latency, write time and loss as assumed. Loaded files still override it. */
 export function withPreset(form: EnvironmentForm, preset: EnvironmentPreset): EnvironmentForm {
-  return withoutEntered({ ...form, ...preset.form, copiedLatency: undefined }, 'latency', 'persist', 'loss');
+  return withoutEntered(
+    { ...form, ...preset.form, copiedLatency: undefined, copiedPersist: undefined },
+    'latency',
+    'persist',
+    'loss',
+  );
 }
 
 const RATE_IN_FILE = { latency: 'loss', write: 'writeRate', stall: 'stallRate' } as const;
@@ -210,6 +248,13 @@ export function withFile(form: EnvironmentForm, role: DelayRole, file: DelayFile
   const loaded = { ...form, files: { ...form.files, [role]: file } };
   const measured = withoutEntered(loaded, RATE_IN_FILE[role]);
   return inputsOf(measured).evidence.sources[RATE_IN_FILE[role]] === 'measured' ? measured : loaded;
+}
+
+/** Returns the fields of a form that has exactly this write time. */
+export function writeFields(
+  persist: Distribution,
+): Pick<EnvironmentForm, 'persistMs' | 'persistP99Ms' | 'copiedPersist'> {
+  return { persistMs: medianOf(persist), persistP99Ms: shownP99Ms(persist), copiedPersist: persist };
 }
 
 export const rounded = (value: number): number => Number(value.toPrecision(3));

@@ -31,6 +31,10 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
   const from = (input: InputName, words: string): string => `${words} (${sourceOf(evidence, input)})`;
   const spread = (delay: Distribution, factor = 1): string =>
     `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
+  const loadSource =
+    environment.writesPerSecond === undefined && sourceOf(evidence, 'writeRate') === 'assumed'
+      ? ' (assumed)'
+      : '';
   const sites = places ? ` in ${plural(new Set(places.sites).size, 'site')}` : '';
   const link = `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)} (${latencySourceOf(evidence)})`;
   return [
@@ -41,7 +45,7 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
     from('persist', `writes ${spread(persist)}`),
     from('stallRate', `stalls ${threeDigits(stalls.perDay)} per day`),
     from('stalls', `stall length p99 ${duration(p99Of(stalls.duration))}`),
-    ...(clientLoadPerSecond > 0 ? [`client load ${threeDigits(clientLoadPerSecond)}/s`] : []),
+    ...(clientLoadPerSecond > 0 ? [`client load ${threeDigits(clientLoadPerSecond)}/s${loadSource}`] : []),
     ...(system === undefined ? [switchesInWords(environment).join(', ')] : []),
   ];
 }

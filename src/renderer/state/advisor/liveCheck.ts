@@ -7,12 +7,7 @@ import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
 import { same } from '../../../shared/basics/same';
 import { checkedFacts } from '../../../shared/blocks/adviceBlocks';
 import type { Block } from '../../../shared/blocks/blocks';
-import { isSameLoad, NO_LOAD, type Load } from '../../../shared/cluster/load';
-
-/** Returns the client load that an advice assumes. */
-export function loadIn({ environment: { clientLoadPerSecond = 0 } }: AdviceRequest): Load {
-  return { ...NO_LOAD, clientLoadPerSecond };
-}
+import { asSimulated, describeExperiment } from '../../../shared/predict/description';
 
 /**
  * Returns the first of `runs` (newest first) that measured leader crashes with the advice's timing, size, network, load
@@ -22,15 +17,16 @@ export function checkedBy<T extends Measurement>(
   { timing, request }: Pick<Advice, 'timing' | 'request'>,
   runs: readonly (T | null)[],
 ): T | null {
-  const { nodes, latency, places = null, loss, persist } = request.environment;
-  const wanted = Object.entries({ ...timing, nodes, latency, loss });
-  const isIt = ({ experiment: { kind, system, cluster, environment: had, conditions } }: T): boolean => {
-    const has = new Map<string, unknown>(Object.entries(cluster));
+  const { nodes, latency, places = null, loss, persist, clientLoadPerSecond = 0 } = request.environment;
+  const wanted = Object.entries({ ...timing, nodes, latency, loss, clientLoadPerSecond });
+  const isIt = ({ experiment }: T): boolean => {
+    const { kind, system, cluster, environment, conditions } = experiment;
+    const has = new Map<string, unknown>(Object.entries(asSimulated(cluster)));
     return (
       kind === 'leader-crash' &&
       system === undefined &&
-      isSameLoad(cluster, loadIn(request)) &&
-      same(had.persist, persist) &&
+      // A run that flushes records no write time for the assumed one.
+      [environment, describeExperiment(experiment)].some((had) => same(had.persist, persist)) &&
       same(cluster.places ?? null, places) &&
       nonDefaultConditions(conditions, nodes).length === 0 &&
       wanted.every(([key, value]) => same(has.get(key), value))
@@ -50,7 +46,7 @@ export function checkedOn<T extends Measurement>(
   const setup = { settings, system, own: NO_FAULTS };
   return (
     runs.find(
-      (run) => run?.experiment.kind === 'leader-crash' && sameSetup(setupOf(run.experiment), setup),
+      (run) => run?.experiment.kind === 'leader-crash' && sameSetup(setupOf(run.experiment, settings), setup),
     ) ?? null
   );
 }

@@ -1,6 +1,9 @@
+import { same } from '../../../shared/basics/same';
+import type { MachineSettings, Stalls } from '../../../shared/cluster/machineSettings';
 import { FIRST_SETTINGS } from '../../../shared/cluster/settings';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
+import { ASSUMED_STALLS } from '../../../shared/predict/advice';
 import { TIMING_INPUTS } from '../../../shared/predict/evidence';
 import {
   advisedCluster,
@@ -12,7 +15,9 @@ import {
   FIRST_ENVIRONMENT,
   inputsOf,
   withEntered,
+  withFile,
   withoutEntered,
+  writeFields,
   type EnvironmentForm,
 } from './environment';
 
@@ -45,24 +50,50 @@ export function withLiveNetwork(
   );
 }
 
-/** Copies every setting that Live's prediction depends on to the form. Live has no setting for stalls. */
+/** Copies the disk, the write rate and the stalls to the form, as far as they are stated on Live. */
+export function withLiveMachines(form: EnvironmentForm, live: MachineSettings): EnvironmentForm {
+  const { persist, stalls, writesPerSecond = null } = live;
+  let copied = form;
+  if (persist)
+    copied = withEntered({ ...withFile(copied, 'write', null), ...writeFields(persist) }, 'persist');
+  if (writesPerSecond !== null) copied = withEntered({ ...copied, writesPerSecond }, 'writeRate');
+  return stalls ? withStalls(copied, stalls) : copied;
+}
+
+function withStalls(form: EnvironmentForm, { perDay, duration }: Stalls): EnvironmentForm {
+  const length =
+    duration.kind === 'exponential'
+      ? { stallMs: duration.meanMs, copiedStall: undefined }
+      : { copiedStall: duration };
+  return withEntered(
+    withoutEntered(
+      { ...withFile(form, 'stall', null), ...length, stallsPerDay: perDay },
+      'stalls',
+      'stallRate',
+    ),
+    ...(same(duration, ASSUMED_STALLS.duration) ? [] : (['stalls'] as const)),
+    ...(perDay === ASSUMED_STALLS.perDay ? [] : (['stallRate'] as const)),
+  );
+}
+
+/** Copies every setting that Live's prediction depends on to the form. Stalls that Live only assumes are not copied. */
 export function withLiveSettings(form: EnvironmentForm, live: WantedCluster): EnvironmentForm {
-  const { environment, current } = advisedCluster(live);
+  const { environment, current, assumed } = advisedCluster(live);
   const { persist, preVote, checkQuorum, leasesOnly, clientLoadPerSecond, writesPerSecond } = environment;
-  const networked = withLiveNetwork(form, live);
-  const rated = (writesPerSecond === undefined ? withoutEntered : withEntered)(networked, 'writeRate');
-  return {
-    ...withoutEntered(withEntered(rated, ...TIMING_INPUTS), 'persist'),
-    persistMs: medianOf(persist),
-    persistP99Ms: p99Of(persist),
-    files: { ...networked.files, write: null },
+  const networked = withEntered(withFile(withLiveNetwork(form, live), 'write', null), ...TIMING_INPUTS);
+  const unstated = {
+    ...withoutEntered(networked, 'persist', 'writeRate'),
+    ...writeFields(persist),
     preVote,
     checkQuorum,
     leasesOnly,
     clientLoadPerSecond,
-    writesPerSecond,
+    assumesLoad: assumed.writesPerSecond,
+    writesPerSecond: undefined,
     current,
   };
+  // A load beyond the simulated one becomes a write rate.
+  return withLiveMachines(unstated, { ...live, writesPerSecond: live.writesPerSecond ?? writesPerSecond });
 }
 
 /**
@@ -70,7 +101,9 @@ export function withLiveSettings(form: EnvironmentForm, live: WantedCluster): En
  * votes, and say nothing about a deployment. Nor do the Advisor's assumptions, which "Try it live" puts there.
  */
 export function changedOnLive(live: WantedCluster): EnvironmentForm {
-  const unassumed = differingParts(live, inputsOf(FIRST_ENVIRONMENT).environment);
+  const assumed = inputsOf(FIRST_ENVIRONMENT).environment;
+  const unassumed = differingParts(live, assumed);
   const changed = differingParts(live, FIRST_SETTINGS).filter((part) => unassumed.includes(part));
-  return withLiveNetwork(FIRST_ENVIRONMENT, live, changed);
+  const persist = same(live.persist, assumed.persist) ? null : live.persist;
+  return withLiveMachines(withLiveNetwork(FIRST_ENVIRONMENT, live, changed), { ...live, persist });
 }

@@ -14,7 +14,7 @@ import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useToastStore } from '../view/toastStore';
 import { FIRST_ENVIRONMENT, inputsOf, type EnvironmentForm } from './environment';
-import { changedOnLive, withLiveNetwork, withLiveSettings } from './liveEnvironment';
+import { changedOnLive, withLiveMachines, withLiveNetwork, withLiveSettings } from './liveEnvironment';
 
 const SEED = 1;
 
@@ -36,6 +36,8 @@ export function useAdvisorInputs() {
   const presentKeys = shallowRef<Partial<Record<SystemId, string>>>({});
   /** Elections per day that the user observes with the current configuration, per system; null if not entered. */
   const observed = shallowRef<Partial<Record<SystemId, number | null>>>({});
+  /** The period in which Diagnose counted `observed`, ms, per system; null if the user typed the rate. */
+  const observedForMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
   /** The longest stall that a setting must survive, ms, per system; null if not entered. */
   const pausesMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
   const inputs = computed<Inputs>({
@@ -47,6 +49,7 @@ export function useAdvisorInputs() {
       followsLive: ownForm.value === null,
       presentKeys: presentKeys.value,
       observed: observed.value,
+      observedForMs: observedForMs.value,
       pausesMs: pausesMs.value,
     }),
     set: (given) => {
@@ -57,6 +60,7 @@ export function useAdvisorInputs() {
       ownForm.value = given.followsLive === true ? null : given.form;
       presentKeys.value = given.presentKeys;
       observed.value = given.observed ?? {};
+      observedForMs.value = given.observedForMs ?? {};
       pausesMs.value = given.pausesMs ?? {};
     },
   });
@@ -101,6 +105,7 @@ export function useAdvisorInputs() {
   const departures = computed(() => [
     ...networkRemarks(tuning.wanted),
     ...(isOwn.value ? timingRemarks(tuning.wanted) : []),
+    ...tuning.faultRemarks,
   ]);
 
   function undoably(message: string, change: () => void): void {
@@ -124,12 +129,12 @@ export function useAdvisorInputs() {
     },
   });
 
-  /** Copies the settings on Live once. Another system has timing of its own, and takes only the nodes and network. */
+  /** Copies the settings on Live once. Another system has timing of its own, and takes only the environment. */
   function copyLive(): void {
-    const copied = `Copied the live cluster’s ${isOwn.value ? 'settings' : 'nodes and network'}.`;
+    const copied = `Copied the live cluster’s ${isOwn.value ? 'settings' : 'nodes, network, disk and stalls'}.`;
     undoably([copied, ...departures.value].join(' '), () => {
       if (isOwn.value) setOwn(withLiveSettings(form.value, tuning.wanted), measurement.target);
-      else setOwn(withLiveNetwork(form.value, tuning.wanted), null);
+      else setOwn(withLiveMachines(withLiveNetwork(form.value, tuning.wanted), tuning.wanted), null);
     });
   }
 
@@ -142,6 +147,12 @@ export function useAdvisorInputs() {
     statedGoals.value = limit === null ? statedBut(name) : [...statedBut(name), name];
   }
 
+  /** Sets the elections per day that the user counted, or removes them if `perDay` is null. */
+  function observe(id: SystemId, perDay: number | null): void {
+    observed.value = { ...observed.value, [id]: perDay };
+    observedForMs.value = { ...observedForMs.value, [id]: null };
+  }
+
   const request = computed<AdviceRequest>(() => {
     const common = { ...goalsWith(liveTarget.value), seed: SEED };
     const id = system.value;
@@ -151,9 +162,11 @@ export function useAdvisorInputs() {
     const present = presentKeys.value[id] ?? '';
     const pauseMs = pausesMs.value[id] ?? null;
     const perDay = observed.value[id] ?? null;
+    const forMs = observedForMs.value[id] ?? null;
+    const observation = perDay === null ? undefined : { perDay, ...(forMs !== null && { forMs }) };
     return {
       ...common,
-      ...inputsOf({ ...form.value, clientLoadPerSecond: 0 }, perDay === null ? undefined : { perDay }),
+      ...inputsOf({ ...form.value, clientLoadPerSecond: 0 }, observation),
       system: id,
       ...(pauseMs !== null && { pauseMs }),
       ...(present.trim() !== '' && { present }),
@@ -167,6 +180,7 @@ export function useAdvisorInputs() {
     goal,
     statedGoals,
     observed,
+    observe,
     pausesMs,
     presentKeys,
     form,

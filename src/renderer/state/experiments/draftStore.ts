@@ -8,7 +8,7 @@ import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { SettingId } from '../../../shared/settings/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
-import { loadRemarks } from '../../../shared/predict/liveCluster';
+import { loadRemarks, unrecordedRemarks } from '../../../shared/predict/liveCluster';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useToastStore } from '../view/toastStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
@@ -99,11 +99,14 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   }
 
   /** Says how the base settings depart from the cluster on Live, if they are taken from there. */
-  const departures = computed(() =>
-    draft.value.base.engine === 'simulation' && tuning.wanted.system === undefined
-      ? loadRemarks(tuning.wanted, withLive(draft.value, tuning.wanted).base.cluster)
-      : [],
-  );
+  const departures = computed(() => {
+    const { base } = withLive(draft.value, tuning.wanted);
+    return [
+      ...(base.engine === 'simulation' ? loadRemarks(tuning.wanted, base.cluster) : []),
+      ...unrecordedRemarks(tuning.wanted, base),
+      ...tuning.faultRemarks,
+    ];
+  });
 
   const followsLive = computed({
     get: () => draft.value.followsLive === true,

@@ -1,5 +1,5 @@
-import type { Distribution } from '../../../shared/delays/distribution';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
+import { withFlushes } from '../../../shared/experiment/chargedWrites';
 import { whyNotFast } from '../../../shared/experiment/contradictions';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS, type CrashMode } from '../../../shared/experiment/fields';
@@ -59,14 +59,12 @@ export interface MeasurementOptions {
   crash: CrashMode;
   /** Whether to use fast mode where it is possible; see `asMeasured`. */
   fast: boolean;
-  /** Whether fast mode really flushes writes with durability `fsync`, instead of adding an assumed write time. */
+  /** Whether fast mode really flushes writes with durability `fsync`, instead of only charging the write time. */
   flush: boolean;
   outageMs: number;
   observeMs: number;
   /** Seed of the measurement, or null for a random one. */
   seed: number | null;
-  /** Minimum duration of a durable write. If undefined, a write takes as long as the disk needs. */
-  persist?: Distribution;
 }
 
 export const DEFAULT_OPTIONS: Readonly<MeasurementOptions> = {
@@ -111,7 +109,7 @@ export function asMeasured(
 
 /** Builds a measurement request, ignoring options that do not apply to the kind. @param options from `asMeasured` */
 export function requestOf(options: MeasurementOptions, setup: Setup): MeasurementRequest {
-  const { kind, until, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
+  const { kind, until, trials, mostTrials, crash, outageMs, observeMs, seed } = options;
   const { outage, observes } = KIND_TRAITS[kind];
   const precision = precisionOf(options);
   return {
@@ -121,7 +119,6 @@ export function requestOf(options: MeasurementOptions, setup: Setup): Measuremen
     ...modeOf(options),
     ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: quickMs(setup) }),
     ...(seed !== null && { seed }),
-    ...(persist === undefined ? {} : { environment: { persist } }),
     ...(outage ? { outageMs } : {}),
     ...(observes ? { observeMs } : {}),
   };
@@ -129,6 +126,17 @@ export function requestOf(options: MeasurementOptions, setup: Setup): Measuremen
 
 export function modeOf({ fast, flush }: MeasurementOptions): Pick<MeasurementRequest, 'fast' | 'flush'> {
   return fast ? { fast, ...(flush && { flush }) } : {};
+}
+
+/** Returns the options with which Live would measure as an experiment did. Those that had no effect are left out. */
+export function methodOptionsOf(experiment: Experiment): Partial<Pick<MeasurementOptions, 'fast' | 'flush'>> {
+  const { engine, fast, cluster } = experiment;
+  if (engine === 'simulation' || whyNotFast({ ...experiment, concurrency: 'auto' }) !== null) return {};
+  if (fast !== true) return { fast: false };
+  return {
+    fast,
+    ...(withFlushes(experiment).cluster.durability === 'fsync' && { flush: cluster.durability === 'fsync' }),
+  };
 }
 
 function isTask(experiment: Experiment, options: MeasurementOptions): boolean {

@@ -85,7 +85,7 @@ export const useAnswerStore = defineStore('answer', () => {
   const added = computed(() => {
     if (measured.value !== null) return addedDelayOf(measured.value.experiment, measured.value.summary);
     const { fast, flush } = asMeasured(measurement.options, tuning.system);
-    // Fast mode without flushing uses an assumed write time, so the live cluster's disk delay does not apply.
+    // Fast mode without flushing charges the write time alone, so this machine's disk does not apply.
     if (fast && !flush) return null;
     const { addedDelayMs } = prediction;
     return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.setup), { addedDelayMs });

@@ -160,7 +160,7 @@ export const useCurveStore = defineStore('curve', () => {
     const parameter = axis.value === MAXIMUM ? 'timeoutWidth' : 'electionTimeoutMin';
     const parsed = sweepSchema.safeParse({
       name: `Tuning curve: ${axis.value?.label ?? ''} ${values.join(', ')} ms`.slice(0, 80),
-      base: measurement.options.flush ? base : withChargedWrites(base),
+      base: measurement.options.flush ? base : withChargedWrites(base, Boolean(own.persist)),
       axes: [{ parameter, values: axis.value === MAXIMUM ? widths : values }],
       stop: { trials },
       heartbeat: 'fixed',

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { Pool } from '../../../shared/pools/pool';
-import { beyondSetup, sameTimeouts, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';
+import { beyondSetup, sameTimeouts, setupKey, type Setup } from '../../../shared/pools/setup';
 import type { Forecast } from '../../../shared/predict/forecast';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -25,7 +25,7 @@ export const useForecastStore = defineStore('forecasts', () => {
   function setupOfRange(range: ClusterSettings | Pool): Setup | null {
     if (measurement.options.kind !== 'leader-crash') return null;
     if (!('experiment' in range)) return ranges.setupAt(range);
-    return beyondSetup(range.experiment).length === 0 ? setupOf(range.experiment) : null;
+    return beyondSetup(range.experiment).length === 0 ? tuning.setupOfRun(range.experiment) : null;
   }
 
   const maySimulate = useMaySimulate();

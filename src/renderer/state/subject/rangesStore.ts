@@ -5,14 +5,7 @@ import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/exp
 import { settingsOf } from '../../../shared/experiment/liveSettings';
 import { taskOf } from '../../../shared/pools/method';
 import type { Pool } from '../../../shared/pools/pool';
-import {
-  clusterOf,
-  sameButTimeouts,
-  sameTimeouts,
-  setupKey,
-  setupOf,
-  type Setup,
-} from '../../../shared/pools/setup';
+import { sameButTimeouts, sameTimeouts, setupKey, type Setup } from '../../../shared/pools/setup';
 import { timeoutsOf, withTimeouts } from '../../../shared/predict/advice';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { share } from '../../basics/share';
@@ -41,7 +34,7 @@ export const useRangesStore = defineStore('ranges', () => {
     const alike = results.all.filter(
       (result) =>
         result.summary.trials > 0 &&
-        sameButTimeouts(setupOf(result.experiment), tuning.healthy) &&
+        sameButTimeouts(tuning.setupOfRun(result.experiment), tuning.healthy) &&
         isShown(result, { ...measurement.options, kind }, subject.selectedId),
     );
     return results.pooled(alike);
@@ -93,7 +86,8 @@ export const useRangesStore = defineStore('ranges', () => {
     const pool = pools.value.find((one) => one.id === id);
     if (pool === undefined) return;
     const { experiment } = pool;
-    if (await applying.apply(clusterOf(experiment), undefined, taskOf(experiment))) subject.selectedId = id;
+    const { settings, system } = tuning.setupOfRun(experiment);
+    if (await applying.apply({ ...settings, system }, undefined, taskOf(experiment))) subject.selectedId = id;
   }
 
   return { pools, points, isRunning, setupAt, stabilityOf, obtainStabilities, select };

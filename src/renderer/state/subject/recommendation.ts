@@ -80,7 +80,11 @@ export async function systemRecommendation(
 ): Promise<LiveRecommendation> {
   const present = systemSetting(system, settings);
   if ('problem' in present) throw new Error(present.problem);
-  const cluster = describeCluster({ ...settings, ...NO_LOAD, persist: ASSUMED_CONDITIONS.persist });
+  const cluster = describeCluster({
+    ...settings,
+    ...NO_LOAD,
+    persist: settings.persist ?? ASSUMED_CONDITIONS.persist,
+  });
   const { goal, statedGoals } = clusterQuestion(cluster, target);
   const environment = adviceEnvironmentOf(cluster);
   // A system without timeout options has no configuration to read.
@@ -104,7 +108,7 @@ export async function systemRecommendation(
       why: `The advisor’s verdict for ${advice.description.name} (${setting.inShort}).`,
     },
     proviso: '',
-    // The later sentences quote the advisor's downtimes, which assume another disk and load than the card's figure.
+    // The later sentences quote the advisor's downtimes, which can assume another disk and load than the card's figure.
     reason: advice.verdict === 'keep' ? null : (advice.why[0] ?? null),
   };
 }

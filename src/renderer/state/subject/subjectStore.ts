@@ -7,7 +7,7 @@ import type { ComparisonRequest } from '../../../shared/results/runs/comparison'
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, NO_FAULTS, sameSetup, setupOf, type Setup } from '../../../shared/pools/setup';
+import { experimentOf, NO_FAULTS, sameSetup, type Setup } from '../../../shared/pools/setup';
 import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -73,12 +73,12 @@ export const useSubjectStore = defineStore('subject', () => {
   const candidates = computed(() => {
     if (lab.scenario !== null || !tuning.isKnown) return [];
     const alike = results.all.filter(({ experiment }) =>
-      sameSetup({ ...setupOf(experiment), own: NO_FAULTS }, tuning.healthy),
+      sameSetup({ ...tuning.setupOfRun(experiment), own: NO_FAULTS }, tuning.healthy),
     );
     return results.pooled(alike.filter((one) => isShown(one, measurement.options, selectedId.value)));
   });
   const poolsFor = (setup: Setup): Pool[] =>
-    candidates.value.filter(({ experiment }) => sameSetup(setupOf(experiment), setup));
+    candidates.value.filter(({ experiment }) => sameSetup(tuning.setupOfRun(experiment), setup));
   const healthyPools = computed(() => poolsFor(tuning.healthy));
   results.keepRead(() => candidates.value);
 
@@ -128,12 +128,18 @@ export const useSubjectStore = defineStore('subject', () => {
     void lab.attempt(async (api) => (allManual.value = await api.manualElections()));
   });
   /** Manual elections that match the tuning panel's settings. Faults are not compared, since each began with one. */
-  const manual = computed(() =>
-    allManual.value.filter(
+  const manual = computed(() => {
+    // Only predictions depend on the stalls and the write rate.
+    const { stalls, writesPerSecond } = tuning.settings;
+    return allManual.value.filter(
       ({ cluster: { system, ...settings } }) =>
-        lab.scenario === null && sameSetup({ ...tuning.setup, settings, system }, tuning.setup),
-    ),
-  );
+        lab.scenario === null &&
+        sameSetup(
+          { ...tuning.setup, settings: { ...settings, stalls, writesPerSecond }, system },
+          tuning.setup,
+        ),
+    );
+  });
 
   function onLive(): Subject {
     if (absence.value !== null || result.value === null || run.value === null)

@@ -5,13 +5,16 @@ import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
+import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
 import { whyNoElection } from '../../../shared/cluster/noElection';
 import { latenessRemark, remarksOn, STRAIN_REMARKS, type Remark } from '../../../shared/cluster/remarks';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
-import { assumedWriteMs } from '../../../shared/experiment/chargedWrites';
+import { quickestWriteMs } from '../../../shared/experiment/chargedWrites';
+import type { Experiment } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
+import { writeRateRemarks } from '../../../shared/predict/liveCluster';
 import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
 import { whyNotSet } from '../../../shared/systems/support';
@@ -20,9 +23,10 @@ import { useMeasurementStore } from '../measurement/measurementStore';
 import { retuneBetween, startable } from '../cluster/draft';
 import { faultsInWords } from '../../../shared/experiment/faultWords';
 import { renumbered } from '../../../shared/experiment/ownConditions';
-import { NO_FAULTS, type Setup } from '../../../shared/pools/setup';
+import { NO_FAULTS, setupOf, type Setup } from '../../../shared/pools/setup';
 import { asMeasured, requestOf, unfit, whyNoSurvival } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
+import { useToastStore } from '../view/toastStore';
 import { share } from '../../basics/share';
 import { useEdits } from './useEdits';
 import { useUndoSteps, type Overwritten } from './useUndoSteps';
@@ -58,14 +62,19 @@ export const useTuningStore = defineStore('tuning', () => {
   /** Warnings and notes about the current settings, most serious first. */
   const remarks = computed(() => {
     if (system.value !== undefined) return [remarkOn(system.value, settings.value)];
-    const own = remarksOn(settings.value, roundTripMs.value, assumedWriteMs(settings.value)).filter(
+    const own = remarksOn(settings.value, roundTripMs.value, quickestWriteMs(settings.value)).filter(
       ({ isRuleOfThumb }) => !isRuleOfThumb,
     );
     if (strain.value === 'halted') return [STRAIN_REMARKS.halted, ...own];
     if (strain.value === 'hectic') own.push(STRAIN_REMARKS.hectic);
-    if (tooLate.value === null) return own;
     const warnings = own.filter(({ level }) => level === 'warning');
-    return [...warnings, tooLate.value, ...own.filter(({ level }) => level === 'note')];
+    const notes = own.filter(({ level }) => level === 'note');
+    return [
+      ...warnings,
+      ...(tooLate.value === null ? [] : [tooLate.value]),
+      ...writeRateRemarks(settings.value),
+      ...notes,
+    ];
   });
   /** Whether the user changed the system or the durability, which requires a new cluster. */
   const needsRestart = computed(
@@ -150,13 +159,23 @@ export const useTuningStore = defineStore('tuning', () => {
     edits.cancel();
   }
 
-  /** Selects the system for the next cluster, with its default settings and the current latency, loss and sites. */
+  /** Selects the system for the next cluster, with its default settings and the current network, disk and stalls. */
   function planSystem(next: MeasuredSystem | undefined): void {
-    const { latency, places, loss } = entered.value;
+    const { latency, places, loss, persist, stalls, writesPerSecond } = entered.value;
     const usual = next === undefined ? DEFAULT_SETTINGS : usualSettings(next);
     keep();
-    if (lab.running === null || next !== lab.running.system)
-      planned.value = { system: next, settings: { ...usual, latency, loss, ...(places && { places }) } };
+    if (lab.running !== null && next === lab.running.system) return;
+    const whyNoDisk = persist ? whyNotSet('persist', next) : null;
+    if (whyNoDisk !== null) useToastStore().problem(`The disk write time is left out. ${whyNoDisk}`);
+    const machine = machineSettingsOf({
+      persist: whyNoDisk === null ? persist : null,
+      stalls,
+      writesPerSecond,
+    });
+    planned.value = {
+      system: next,
+      settings: { ...usual, latency, loss, ...(places && { places }), ...machine },
+    };
   }
 
   /**
@@ -180,9 +199,11 @@ export const useTuningStore = defineStore('tuning', () => {
 
   /** Why no node can win an election with these settings, and what to change; null if one may. */
   const unelectable = computed(() =>
-    system.value === undefined
-      ? whyNoElection(setup.value.settings, assumedWriteMs(settings.value))
-      : whyNoElection(setup.value.settings, 0, whyNotSet('electionTimeoutMinMs', system.value) !== null),
+    whyNoElection(
+      setup.value.settings,
+      quickestWriteMs(wanted.value),
+      whyNotSet('electionTimeoutMinMs', system.value) !== null,
+    ),
   );
 
   const whyUnsurvivable = ({ own }: Setup): string | null =>
@@ -229,7 +250,13 @@ export const useTuningStore = defineStore('tuning', () => {
     setup,
     healthy,
     wanted,
+    /** Returns the setup of an experiment in the form in which the panel would state it. */
+    setupOfRun: (experiment: Experiment): Setup => setupOf(experiment, healthy.value.settings),
     faults,
+    /** For a screen that starts from `wanted`: a sentence on the faults that it leaves out, if there are any. */
+    faultRemarks: computed(() =>
+      faults.value === null ? [] : [`Live’s faults are left out: ${faults.value}.`],
+    ),
     liveFaults,
     idOf,
     ownRanges,

@@ -5,13 +5,18 @@ import type { Experiment } from '../../../shared/experiment/experiment';
 import { ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
 import { useReplacementStore } from '../cluster/replacementStore';
-import { beyondSetup, faultsKey, NO_FAULTS, setupOf } from '../../../shared/pools/setup';
+import { beyondSetup, faultsKey, NO_FAULTS } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { taskOf } from '../../../shared/pools/method';
-import { DEFAULT_OPTIONS, type MeasurementOptions } from '../measurement/options';
+import { DEFAULT_OPTIONS, methodOptionsOf, type MeasurementOptions } from '../measurement/options';
 import { useToastStore } from '../view/toastStore';
 import { useTuningStore } from './tuningStore';
 import type { Overwritten } from './useUndoSteps';
+
+const METHOD_SWITCHES = [
+  { key: 'fast', label: 'Fast mode' },
+  { key: 'flush', label: 'Flush to disk' },
+] as const;
 
 export function useApplying() {
   const lab = useLabStore();
@@ -79,13 +84,21 @@ export function useApplying() {
   const applyUndoably = (message: string, wanted: WantedCluster): Promise<boolean> =>
     apply(wanted, undefined, {}, message);
 
-  /** Applies an experiment's settings, faults and kind to the live cluster. @param source its name, e.g. "this run" */
+  /**
+   * Applies an experiment's settings, faults, kind and measuring method to the live cluster.
+   *
+   * @param source the experiment's name, e.g. "this run"
+   */
   function applyExperiment(experiment: Experiment, source: string): Promise<boolean> {
-    const { settings, system, own } = setupOf(experiment);
+    const { settings, system, own } = tuning.setupOfRun(experiment);
     const left = beyondSetup(experiment);
     const except = left.length === 0 ? '' : `, except: ${left.join(', ')}`;
-    const message = `The live cluster now uses the settings of ${source}${except}.`;
-    return apply({ ...settings, system }, own, taskOf(experiment), message);
+    const method = methodOptionsOf(experiment);
+    const switched = METHOD_SWITCHES.filter(({ key }) => key in optionsBefore(method)).map(
+      ({ key, label }) => `${label} is now ${method[key] === true ? 'on' : 'off'}.`,
+    );
+    const message = [`The live cluster now uses the settings of ${source}${except}.`, ...switched].join(' ');
+    return apply({ ...settings, system }, own, { ...taskOf(experiment), ...method }, message);
   }
 
   const reset = (): Promise<boolean> =>

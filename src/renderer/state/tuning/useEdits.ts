@@ -81,7 +81,7 @@ export function useEdits() {
     if (cluster === null || lab.scenario !== null) return;
     // A trial may briefly change the node count, so a running measurement's settings are shown instead.
     const isOfRun = measure?.state === 'running' && measure.comparison === undefined;
-    const { settings } = isOfRun ? setupOf(measure.experiment) : cluster;
+    const { settings } = isOfRun ? setupOf(measure.experiment, cluster.settings) : cluster;
     const before = state.value;
     reported.value = share(reported.value, { system: cluster.system, settings });
     // The lab may report an answered edit in another form, which is no change of its own.

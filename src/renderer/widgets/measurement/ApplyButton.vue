@@ -23,7 +23,7 @@ async function apply(): Promise<void> {
     :icon="Radio"
     small
     :blocked="applying.blocked()"
-    tip="Applies timeouts, network, load and faults. A different node count, durability, system or set of faults starts a new cluster."
+    tip="Applies timeouts, network, disk, load, faults and the measuring method. A different node count, durability, system or set of faults starts a new cluster."
     @click="apply"
   >
     Apply to the live cluster

@@ -8,7 +8,7 @@ import { TARGET_LIMITS } from '../../../shared/results/target';
 import { violationInWords } from '../../../shared/safety/safetyReport';
 import { capitalised, count, duration, interval, percent, plural, rangeInWords } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
-import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
+import { NO_FAULTS, sameSetup } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
@@ -76,18 +76,22 @@ const parts = computed(() => machineInWords(isMeasured.value ? prediction.shown 
 const arePartsNotable = computed(
   () => !measurement.running && isMachineNotable(answer.value?.splitVotes.value ?? null, answers.added),
 );
-const assumed = computed(() => assumedInWords(isMeasured.value ? subject.result : null, tuning.healthy));
+const assumed = computed(() =>
+  assumedInWords(isMeasured.value ? subject.result : null, tuning.healthy, enlarged.value),
+);
 /** The trials on screen, or a run of these settings that ended before its first trial. */
 const stopped = computed(
   () =>
     subject.result ??
     measurement.runs.find(
-      ({ experiment, state }) => state !== 'failed' && sameSetup(setupOf(experiment), tuning.setup),
+      ({ experiment, state }) => state !== 'failed' && sameSetup(tuning.setupOfRun(experiment), tuning.setup),
     ),
 );
 const violation = computed(() =>
   measurement.runs
-    .filter(({ experiment }) => sameSetup({ ...setupOf(experiment), own: NO_FAULTS }, tuning.healthy))
+    .filter(({ experiment }) =>
+      sameSetup({ ...tuning.setupOfRun(experiment), own: NO_FAULTS }, tuning.healthy),
+    )
     .map(({ summary }) => violationInWords(summary.safety))
     .find((words) => words !== null),
 );

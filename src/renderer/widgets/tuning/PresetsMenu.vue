@@ -11,7 +11,7 @@ import UiMenu from '../ui/UiMenu.vue';
 import SavePresetDialog from './SavePresetDialog.vue';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { medianOf } from '../../../shared/delays/delayTail';
-import { delayInWords } from '../../../shared/delays/delayWords';
+import { delayInWords, delayWithP99 } from '../../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../../shared/systems/presets';
 import { percent, rangeInWords } from '../../basics/format';
 import { useToastStore } from '../../state/view/toastStore';
@@ -39,12 +39,13 @@ const applySaved = ({ name, cluster }: SavedPreset) =>
 const holds = (preset: Preset): boolean =>
   retuneBetween(tuning.settings, { ...tuning.settings, ...preset.change }) === null;
 
-/** Describes the current latency, sites, loss and load that applying a preset leaves unchanged, if they are set. */
+/** Describes the current latency, sites, disk, loss and load that applying a preset leaves unchanged, if they are set. */
 function leftBy({ change }: Preset): readonly string[] {
-  const { latency, places, loss } = tuning.settings;
+  const { latency, places, persist, loss } = tuning.settings;
   return [
     ...(change.latency === undefined && medianOf(latency) > 0 ? [`latency ${delayInWords(latency)}`] : []),
     ...(places ? ['sites'] : []),
+    ...(persist ? [`disk write ${delayWithP99(persist)}`] : []),
     ...(hasNodeTimeouts(tuning.settings) ? ['ranges per node'] : []),
     ...(change.loss === undefined && loss > 0 ? [`loss ${percent(loss)}`] : []),
     ...(hasClients(tuning.settings) ? [`load ${loadInWords(tuning.settings)}`] : []),

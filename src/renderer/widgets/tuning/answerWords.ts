@@ -1,6 +1,6 @@
 import type { Remark } from '../../../shared/cluster/remarks';
-import { withPredictedWrite } from '../../../shared/experiment/chargedWrites';
-import { experimentOf, NO_FAULTS, type Setup } from '../../../shared/pools/setup';
+import { delayWithP99 } from '../../../shared/delays/delayWords';
+import { NO_FAULTS, predictedExperimentOf, type Setup } from '../../../shared/pools/setup';
 import { anyLossInWords, assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
@@ -45,21 +45,27 @@ export function machineInWords(predicted: Predicted | null, added: AddedDelay | 
     : `${settings}This machine adds ${points} points.`;
 }
 
-/** Names the write time, PreVote and CheckQuorum behind the measured figures, or else behind the predicted ones. */
-export function assumedInWords(measured: Pool | null, setup: Setup): string {
-  const experiment = measured?.experiment ?? withPredictedWrite(experimentOf(setup));
+/**
+ * Names the loss and the disk behind the measured figures, or else behind the predicted ones.
+ *
+ * @param withSwitches whether to name PreVote and CheckQuorum, for a panel that hides the settings
+ */
+export function assumedInWords(measured: Pool | null, setup: Setup, withSwitches: boolean): string {
+  const experiment = measured?.experiment ?? predictedExperimentOf(setup);
   const { preVote, checkQuorum } = experiment.cluster;
   // The card's title names the faults and the ranges per node.
   const plain = { ...experiment, conditions: { ...experiment.conditions, ...NO_FAULTS } };
   const omitted = [SETTINGS.nodeTimeouts.path, SETTINGS.preVote.path, SETTINGS.checkQuorum.path];
+  const { persist } = experiment.environment;
+  const write = `${delayWithP99(persist)}${setup.settings.persist ? '' : ' (assumed)'}`;
   const switches =
     preVote === checkQuorum
       ? [`PreVote and CheckQuorum ${preVote ? 'on' : 'off'}`]
       : switchesInWords(experiment.cluster);
   return [
     ...anyLossInWords(experiment.cluster),
-    ...assumptionsInWords(plain, omitted, measured?.summary),
-    ...switches,
+    ...assumptionsInWords(plain, omitted, measured?.summary, write),
+    ...(withSwitches ? switches : []),
   ].join(' · ');
 }
 

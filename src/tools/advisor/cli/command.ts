@@ -1,6 +1,7 @@
 import { computeAdvice } from '../computeAdvice';
 import { systemAdvice, systemAlternatives } from '../systemAdvice';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
+import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../../../shared/cluster/machineSettings';
 import {
   adviceEnvironmentSchema,
   ASSUMED_STALLS,
@@ -8,8 +9,6 @@ import {
   DEFAULT_GOAL,
   FAILOVER_GOALS,
   MAX_LOSS,
-  MAX_STALLS_PER_DAY,
-  MAX_WRITES_PER_SECOND,
   timeoutsOf,
   type AdviceRequest,
 } from '../../../shared/predict/advice';

@@ -1,0 +1,170 @@
+// @module-tag slow
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { useAdvisorStore } from '../../src/renderer/state/advisor/advisorStore';
+import { FIRST_ENVIRONMENT, withWrite } from '../../src/renderer/state/advisor/environment';
+import { environmentLines } from '../../src/renderer/state/advisor/inputWords';
+import { useDraftStore } from '../../src/renderer/state/experiments/draftStore';
+import { useMeasurementStore } from '../../src/renderer/state/measurement/measurementStore';
+import { useTuningStore } from '../../src/renderer/state/tuning/tuningStore';
+import { useApplying } from '../../src/renderer/state/tuning/useApplying';
+import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
+import { windowPreferencesSchema } from '../../src/shared/contract/preferences';
+import { delayWithTail } from '../../src/shared/delays/delayTail';
+import { withFast, withFlushes } from '../../src/shared/experiment/chargedWrites';
+import { experimentSchema } from '../../src/shared/experiment/experiment';
+import { diagnosisOf } from '../tools/diagnose/findings';
+import { findingsOf } from '../tools/diagnose/incidents';
+import { click, oneWindow, settle } from './support';
+
+/** This file checks what the routes between screens say and keep. `everyEntryPoint.mocks.test.ts` compares their figures. */
+
+const { start, opened } = oneWindow();
+const fixed = (ms) => ({ kind: 'fixed', ms });
+const SLOW = delayWithTail(12, 77);
+const STALLS = { perDay: 24, duration: fixed(400) };
+const running = () => opened().lab.cluster!.settings;
+
+async function live(change = {}) {
+  const open = await start({ settings: { ...FIRST_SETTINGS, ...change } });
+  await open.pass(300);
+  return open;
+}
+
+async function tryLive(edit = (form) => form) {
+  const advisor = useAdvisorStore();
+  advisor.system = 'own';
+  advisor.form = edit(advisor.form);
+  await click(opened().button('Advisor'));
+  await opened().pass(500);
+  await advisor.tryLive({ ...advisor.advice!.timing, checkQuorum: advisor.request.environment.checkQuorum });
+  await opened().pass(300);
+}
+
+describe('Try it live', () => {
+  it('gives Live the Advisor’s disk, stalls, load and write rate', async () => {
+    await live();
+    await tryLive((form) => ({
+      ...withWrite(form, { persistMs: 12, persistP99Ms: 77 }),
+      stallsPerDay: 5,
+      clientLoadPerSecond: 40,
+      writesPerSecond: 900,
+      entered: ['persist', 'writeRate'],
+    }));
+    expect(running()).toMatchObject({
+      persist: SLOW,
+      stalls: { perDay: 5 },
+      clientLoadPerSecond: 40,
+      writesPerSecond: 900,
+    });
+  });
+
+  it('leaves an assumed disk assumed, and closed-loop clients and lease reads as they are', async () => {
+    const load = { clientLoadPerSecond: 0, clients: 8, leaseReads: true };
+    await live(load);
+    await tryLive();
+    expect(running()).toMatchObject({ ...load, checkQuorum: false });
+    expect([running().persist ?? null, running().writesPerSecond ?? null]).toEqual([null, null]);
+  });
+
+  it('names what it removes', async () => {
+    const { text } = await live({
+      leaseReads: true,
+      nodeTimeouts: [{ node: 1, range: { minMs: 100, maxMs: 140 } }],
+    });
+    await tryLive(() => ({ ...FIRST_ENVIRONMENT, checkQuorum: false }));
+    expect(text()).toMatch(/The ranges per node are removed.*The client load is off.*Lease reads are off/);
+  });
+});
+
+describe('the Advisor that follows Live', () => {
+  it.each([
+    [2, 'assumed', 'client load 2/s (assumed)'],
+    [50, 'entered', 'client load 50/s'],
+  ])(
+    'takes a load of %i per second as a write rate that is %s',
+    async (clientLoadPerSecond, source, line) => {
+      await live({ clientLoadPerSecond });
+      const advisor = useAdvisorStore();
+      advisor.system = 'own';
+      expect(advisor.request.evidence!.sources.writeRate).toBe(source);
+      expect(environmentLines(advisor.request)).toContain(line);
+    },
+  );
+
+  it.each(['own', 'etcd'])(
+    'takes the stated disk, stalls and write rate for %s, and can store them',
+    async (system) => {
+      const stated = {
+        persist: { kind: 'uniform', minMs: 2, maxMs: 9 },
+        stalls: STALLS,
+        writesPerSecond: 70,
+      };
+      await live(stated);
+      const advisor = useAdvisorStore();
+      advisor.system = system;
+      advisor.followsLive = false;
+      advisor.inputs = windowPreferencesSchema.parse(
+        JSON.parse(JSON.stringify({ advisor: advisor.inputs })),
+      ).advisor!;
+      expect(advisor.request.environment).toMatchObject(stated);
+      expect(advisor.request.evidence!.sources).toMatchObject({
+        persist: 'entered',
+        writeRate: 'entered',
+        stalls: 'entered',
+        stallRate: 'assumed',
+      });
+    },
+  );
+});
+
+it('the Advisor and a new sweep say that they leave out a slow disk on one node', async () => {
+  const { lab, pass } = await live();
+  await lab.act({ type: 'slowDisk', node: 2, delay: fixed(80) });
+  await pass(300);
+  for (const { liveRemarks } of [useAdvisorStore(), useDraftStore()])
+    expect(liveRemarks).toEqual([expect.stringMatching(/^Live’s faults are left out: .*B.*80 ms/)]);
+});
+
+it.each([
+  [
+    'flushed',
+    (run) => withFlushes(withFast(run, true)),
+    { fast: true, flush: true },
+    'Flush to disk is now on.',
+  ],
+  ['a process per node', (run) => run, { fast: false, flush: false }, 'Fast mode is now off.'],
+])(
+  'Apply to the live cluster takes the disk and the method of a run: %s',
+  async (_, measured, options, says) => {
+    const { text, pass } = await live({ stalls: STALLS });
+    const run = experimentSchema.parse({ cluster: FIRST_SETTINGS, environment: { persist: SLOW } });
+    await useApplying().applyExperiment(measured(run), 'this run');
+    await pass(300);
+    expect(running()).toMatchObject({ persist: SLOW, durability: 'fsync', stalls: STALLS });
+    expect(useMeasurementStore().options).toMatchObject(options);
+    expect(text()).toContain(`the settings of this run. ${says}`);
+    await useTuningStore().undo();
+    expect(useMeasurementStore().options).toMatchObject({ fast: true, flush: false });
+  },
+);
+
+it('Open in Advisor asks the diagnosis’s question, with the period of its observation until a rate is typed', async () => {
+  await live();
+  const read = (name) => readFileSync(`test/fixtures/causes/one-hour/${name}`, 'utf8');
+  const logs = Object.fromEntries(['m1.log', 'm2.log', 'm3.log'].map((name) => [name, read(name)]));
+  const diagnosis = diagnosisOf(await findingsOf(logs), [{ name: 'ping.txt', text: read('ping.txt') }]);
+  const { environment, evidence, pauseMs } = diagnosis.remedy.advice!.request;
+  const advisor = useAdvisorStore();
+  advisor.adopt(diagnosis);
+  await settle();
+  expect(evidence!.observed!.forMs).toBeGreaterThan(0);
+  expect(advisor.request.environment).toEqual(environment);
+  expect(advisor.request.pauseMs).toBe(pauseMs);
+  expect(advisor.request.evidence).toEqual({
+    ...evidence,
+    sources: { ...evidence!.sources, nodes: 'entered' },
+  });
+  advisor.observe('etcd', 3);
+  expect(advisor.request.evidence!.observed).toEqual({ perDay: 3 });
+});
