@@ -88,6 +88,7 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
   await page.getByText('More settings').click();
   await page.getByLabel('Load', { exact: true }).fill(`${BUSY_PER_SECOND}`);
   await page.keyboard.press('Enter');
+  await page.keyboard.press('Escape');
   const logs = await framesOf(browser, page);
   const busy = `window, logs at ${BUSY_PER_SECOND} commands a second`;
   return [

@@ -65,7 +65,11 @@ export const SCENES = {
       await page.getByLabel(`Name of site ${i + 1}`).fill(name);
     for (const [pair, ms] of Object.entries({ 'oslo – riga': 24, 'oslo – rome': 44, 'riga – rome': 50 }))
       await page.getByLabel(`${pair}: from a file`).setInputFiles(pingFile(ms));
-    await page.getByText('assumed', { exact: true }).first().waitFor({ state: 'detached' });
+    await page
+      .getByRole('dialog')
+      .getByText('assumed', { exact: true })
+      .first()
+      .waitFor({ state: 'detached' });
     await press(page, 'Apply');
     await page.getByRole('button', { name: /^Compare with / }).waitFor();
     await press(page, /^Per node/);

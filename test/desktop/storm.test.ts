@@ -8,7 +8,7 @@ it('a storm of real nodes is explained and summed up, and one click ends it', as
   onTestFinished(() => folder.remove());
   const window = await DesktopWindow.forTest(folder);
   await window.leader();
-  await window.set('from', 12);
+  await window.set('Minimum timeout', 12);
   await window.set('to', 24);
   await window
     .field('Split-vote rate')

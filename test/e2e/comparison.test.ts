@@ -26,7 +26,7 @@ async function places() {
   const toolbar = page.getByRole('banner');
   const parts = {
     ...Object.fromEntries(
-      ['Nodes', 'jitter', 'from', 'to'].map((label) => [
+      ['Nodes', 'jitter', 'Minimum timeout', 'to'].map((label) => [
         label,
         page.getByRole('textbox', { name: label, exact: true }),
       ]),

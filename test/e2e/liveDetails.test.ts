@@ -31,7 +31,7 @@ it('a tooltip opens beside its element, and closes when the pointer has left', a
 });
 
 it('after Enter in a field, Tab goes to the next one and other keys are shortcuts', async () => {
-  await field('from').fill('400');
+  await field('Minimum timeout').fill('400');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
   expect(await hasFocus(field('to'))).toBe(true);
@@ -68,7 +68,7 @@ it('the ring’s buttons and nodes keep their places when the view is paused or 
   await buttons.filter({ hasText: 'Resume' }).click();
   await buttons.filter({ hasText: 'Partition' }).click();
   await page.getByRole('menuitem', { name: /^Partition leader/ }).click();
-  await page.locator('.ring .cuts').waitFor();
+  await page.locator('.ring .faults p').waitFor();
   expect([await places(), await boxOf(stage)]).toEqual([before, stageBefore]);
   await page.getByRole('button', { name: /^Election: [A-E] isolated/ }).waitFor();
   await page.locator('.leadership', { hasText: 'leads' }).waitFor();
@@ -79,7 +79,7 @@ it('the ring’s buttons and nodes keep their places when the view is paused or 
   );
   expect(hiddenPx).toBeLessThanOrEqual(0);
   await page.keyboard.press('h');
-  await page.locator('.ring .cuts').waitFor({ state: 'detached' });
+  await page.locator('.ring .faults p').waitFor({ state: 'detached' });
 });
 
 it('every panel can fill the window, and Escape returns', async () => {
@@ -109,9 +109,9 @@ it('the enlarged ring has larger text, keeps the terms below it, and still takes
   await page.mouse.move(to.x + to.width / 2, to.y + to.height / 2, { steps: 5 });
   await page.getByText('Cut B ↔ D').waitFor();
   await page.mouse.up();
-  await page.locator('.ring .cuts').waitFor();
+  await page.locator('.ring .faults p').waitFor();
   await page.keyboard.press('h');
-  await page.locator('.ring .cuts').waitFor({ state: 'detached' });
+  await page.locator('.ring .faults p').waitFor({ state: 'detached' });
   await page.keyboard.press('Escape');
 });
 
@@ -138,7 +138,7 @@ it('a partition is named outside the ring, and the header says when no majority 
     await chip.filter({ hasNotText: before }).waitFor();
   }
   await page.getByText('No majority: 2 reachable, 3 needed').waitFor();
-  const badge = await boxOf(page.locator('.ring .cuts'));
+  const badge = await boxOf(page.locator('.ring .faults p'));
   const stage = await boxOf(page.locator('.ring .stage'));
   expect(badge.y).toBeGreaterThanOrEqual(stage.y + stage.height);
   await page.screenshot({ path: join(ARTIFACTS, 'no-majority.png') });

@@ -65,7 +65,7 @@ it('the ring’s buttons fit the smallest window beside the Partition menu of si
 
 it('the gist of several warnings takes one line at every width, and a click shows them whole', async () => {
   await window.page.setViewportSize(LAPTOP);
-  await window.set('from', 78);
+  await window.set('Minimum timeout', 78);
   await window.set('to', 90);
   await window.page.getByText('A vote outlasts the timeout.').waitFor();
   for (const width of [SMALLEST.width, 1200, 1280, 1420, LAPTOP.width]) {

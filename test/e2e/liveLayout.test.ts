@@ -40,7 +40,9 @@ async function panelBoxes(): Promise<string[]> {
 /** Runs in the page: the boxes whose content is too wide, or too tall although they are not meant to scroll. */
 function cutOff(): string[] {
   const scrolling = '.answer, .comparison, .foot';
-  return [...document.querySelectorAll(`html, .rail, .live, .live .card, .rows, .main, ${scrolling}`)]
+  return [
+    ...document.querySelectorAll(`html, .rail, .live, .live .card, .settings .form, .main, ${scrolling}`),
+  ]
     .filter((box) => {
       const scrolls = box.matches(scrolling) && getComputedStyle(box).overflowY === 'auto';
       return box.scrollWidth > box.clientWidth + 1 || (!scrolls && box.scrollHeight > box.clientHeight + 1);
@@ -63,6 +65,32 @@ async function layouts(): Promise<Record<string, string[]>> {
 it('nothing is cut off at any height from the smallest to 1080 px', async () => {
   atRest = await layouts();
   expect(atRest['1438 × 1080']).toHaveLength(8);
+});
+
+it('the settings stand on one grid, and More settings moves no panel', async () => {
+  const { page } = window;
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const before = await page.evaluate(panelBoxes);
+  const fields = await page
+    .locator('.settings .field')
+    .evaluateAll((all) => all.map((field) => field.getBoundingClientRect().toJSON()));
+  const gaps = fields.flatMap((a, at) =>
+    fields.slice(at + 1).map((b) => Math.max(b.left - a.right, a.left - b.right, b.top - a.bottom)),
+  );
+  expect(fields).toHaveLength(9);
+  expect(new Set(fields.map(({ left }) => left)).size).toBeLessThanOrEqual(3);
+  expect(Math.min(...gaps)).toBeGreaterThanOrEqual(6);
+  await window.button('More settings').click();
+  await page.getByRole('textbox', { name: 'Stall duration', exact: true }).fill('400');
+  expect(await page.evaluate(panelBoxes)).toEqual(before);
+
+  // A click outside closes the popover and keeps the typed value.
+  await page.getByText('Terms and commits').first().click();
+  await page
+    .getByText(/predicted stalls .* 24 per day of 400 ms/)
+    .first()
+    .waitFor();
+  await window.button('Undo settings change').click();
 });
 
 it('a fault moves no panel at any height', async () => {

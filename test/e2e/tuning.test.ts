@@ -110,8 +110,8 @@ it('the curve is measured without the live cluster’s partition, which stays in
   await cell.waitFor();
   await window.button('Stop').click();
   await window.page
-    .locator('.ring .cuts')
-    .getByText(/^[A-E] isolated$/)
+    .locator('.ring .faults')
+    .getByText(/^[A-E] is isolated\.$/)
     .waitFor();
   await window.button('Heal').click();
   await cell.click();
@@ -135,6 +135,7 @@ it('a damaged settings file is set aside with a message, and the runs are still 
   await window.set('Latency, one way', 0);
   await window.page.getByText('More settings').click();
   await window.set('Load', 0);
+  await window.page.keyboard.press('Escape');
   await expect
     .poll(() =>
       window

@@ -141,7 +141,8 @@ export async function openWindow({ screen, ...options }: WindowOptions = {}): Pr
     },
     field(label) {
       const tag = [...document.querySelectorAll('label')].find((one) => one.textContent.trim() === label);
-      const input = tag === undefined ? null : document.getElementById(tag.htmlFor);
+      const named = document.querySelector(`input[aria-label="${label}"]`);
+      const input = named ?? (tag === undefined ? null : document.getElementById(tag.htmlFor));
       if (!(input instanceof HTMLInputElement)) throw new Error(`no field ${label}`);
       return input;
     },

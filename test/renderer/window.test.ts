@@ -95,7 +95,7 @@ describe('the settings panel', () => {
   it('keeps the range’s proportion when a typed minimum passes the maximum', async () => {
     const { pass, field } = await start();
     await pass(1500);
-    await type(field('from'), '400');
+    await type(field('Minimum timeout'), '400');
     expect(lastCall('retune')).toEqual({ electionTimeoutMinMs: 400, electionTimeoutMaxMs: 800 });
   });
 
@@ -310,11 +310,12 @@ describe('on the Live screen', () => {
     await pass(1500);
     await press('p');
     await pass(2000);
-    expect(document.querySelector('.ring .cuts')!.textContent).toMatch(/^[A-E] isolated$/);
+    expect(document.querySelector('.ring .faults')!.textContent).toMatch(/^[A-E] is isolated\./);
+    expect(document.querySelector('.ring .cuts')).toBeNull();
     expect(text()).toContain('old leader');
     await press('h');
     await pass(500);
-    expect(document.querySelector('.ring .cuts')).toBeNull();
+    expect(document.querySelector('.ring .faults')!.textContent).toBe('');
   });
 
   it('dragging or arrow keys partition the cluster, and the group that can elect is named', async () => {
@@ -344,7 +345,7 @@ describe('on the Live screen', () => {
         [2, 4],
       ],
     });
-    expect(document.querySelector('.ring .cuts')!.textContent).toBe('partition ACE / BD');
+    expect(document.querySelector('.ring .faults')!.textContent).toContain('Partition ACE / BD.');
     await press('g');
     expect(document.querySelector('[aria-label="Side 2"]')!.querySelectorAll('[data-chip]')).toHaveLength(2);
   });

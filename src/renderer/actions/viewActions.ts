@@ -84,7 +84,7 @@ export function viewActions() {
       ...always,
       id: 'showMoreSettings',
       title: 'More settings',
-      about: 'Loss, load, PreVote, CheckQuorum, durability and system.',
+      about: 'Loss, load, write rate, stalls, durability and system.',
       icon: SlidersHorizontal,
       run: () => {
         view.screen = 'live';

@@ -7,7 +7,7 @@ import { windowPreferencesSchema } from '../../../src/shared/contract/preference
 import { eventually } from '../../eventually';
 import { lossy, ONE_WAY_LOSS, pings, steady, withEpisode } from '../../shared/delays/pings';
 import { useSmallSamples } from '../../tools/advisor/smallSamples';
-import { click, oneWindow, settle, type } from '../support';
+import { click, oneWindow, settle, showMoreSettings, type } from '../support';
 
 const { start } = oneWindow();
 beforeEach(() => {
@@ -75,6 +75,7 @@ it('the loss on Live follows the chosen host and the file until the user types o
   await load(latency, steady(20));
   expect(loss()).toBe(0);
   await load(latency, lossy(20));
+  await showMoreSettings();
   await type(open.field('Loss'), '0');
   await load(latency, lossy(30));
   expect(loss()).toBe(0);

@@ -175,10 +175,10 @@ describe('a lesson', () => {
   it('can be left from the Live screen, which then restores its settings', async () => {
     await click(/^Figure 8/);
     await click('Live');
-    expect(open.text()).not.toContain('Election timeout');
+    expect(open.text()).not.toContain('Heartbeat');
     expect(open.button('Measure').getAttribute('aria-disabled'), 'a scenario has the cluster').toBe('true');
     await click('Leave it');
-    expect(open.text()).toContain('Election timeout');
+    expect(open.text()).toContain('Heartbeat');
   });
 });
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { useActions } from '../../../src/renderer/actions/useActions';
 import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
 import { useViewStore } from '../../../src/renderer/state/view/viewStore';
-import { choose, click, oneWindow, selectOf, settle, showMoreSettings } from '../support';
+import { choose, click, oneWindow, settle, showMoreSettings } from '../support';
 
 const { start, lastCall } = oneWindow();
 
@@ -83,12 +83,12 @@ it('one button switches between the charts and the logs', async () => {
   expect(textOf('[aria-label="Terms and commits"]')).toBeDefined();
 });
 
-it('System is folded away with More settings, unless another system is chosen', async () => {
+it('System is folded away with More settings, and another system is the title of the settings', async () => {
   await live();
   expect(textOf('[aria-label="Cluster settings"]')).not.toContain('System');
   await showMoreSettings();
   await choose('System', 'etcd');
   useViewStore().moreSettingsOpen = false;
   await settle();
-  expect(selectOf('System').value).toBe('etcd');
+  expect(textOf('[aria-label="Cluster settings"] h2')).toBe('etcd');
 });

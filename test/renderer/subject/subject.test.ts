@@ -280,6 +280,7 @@ describe('the tuning curve', () => {
         .text!.match(/(?<=(true|false),)\d+,\d+/g)
         ?.slice(0, 4),
     ).toEqual(['60,400', '120,400', '150,2', '210,400']);
+    await showMoreSettings();
     await type(window.field('Loss'), '1');
     expect(points()).toEqual([]);
   });

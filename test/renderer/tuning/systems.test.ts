@@ -9,10 +9,10 @@ it('etcd members replace the built-in nodes, and unsupported actions are disable
   await pass(1500);
   await showMoreSettings();
   await choose('System', 'etcd');
-  expect(field('from').value).toBe('1000');
+  expect(field('Minimum timeout').value).toBe('1000');
   // Nothing has happened to the running cluster, and nothing does.
   await click(button('Cancel'));
-  expect([field('from').value, selectOf('System').value]).toEqual(['150', 'own']);
+  expect([field('Minimum timeout').value, selectOf('System').value]).toEqual(['150', 'own']);
   await choose('System', 'etcd');
   await click(button('Start 3 members of etcd'));
   expect(lastCall('startCluster')).toMatchObject({ system: 'etcd', nodes: 3, electionTimeoutMinMs: 1000 });

@@ -33,7 +33,7 @@ const tuning = useTuningStore();
 const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
 /** The least height of a window whose left column has the histogram, and what each of the user's choices adds, px. */
-const COLUMN_PX = { least: 680, moreSettings: 155, details: 300, sites: 15, target: 44 };
+const COLUMN_PX = { least: 700, details: 300, sites: 15, target: 44 };
 // Both sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
@@ -46,11 +46,7 @@ const addedToResultPx = computed(
     (measurement.target === null ? 0 : COLUMN_PX.target) +
     (areDetailsOpen.value || !panels.value.elects ? COLUMN_PX.details : 0),
 );
-const isShort = computed(() => {
-  const neededPx =
-    COLUMN_PX.least + addedToResultPx.value + (view.moreSettingsOpen ? COLUMN_PX.moreSettings : 0);
-  return windowPx.value < neededPx;
-});
+const isShort = computed(() => windowPx.value < COLUMN_PX.least + addedToResultPx.value);
 const isRingEnlarged = ref(false);
 
 /** The choice of panels. It waits while the user types, because another window can end the cluster or open a lesson. */
@@ -99,6 +95,7 @@ const style = computed(() =>
       v-model:enlarged="isRingEnlarged"
       :class="{ wide: panels.scenario !== null }"
       :cluster="cluster"
+      :faults-named="lab.scenario === null && tuning.faults !== null && tuning.strain !== 'halted'"
       ><LiveFaults v-if="lab.scenario === null"
     /></ClusterRing>
     <NoCluster v-else :class="{ wide: panels.scenario !== null }" />

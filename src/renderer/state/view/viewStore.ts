@@ -40,7 +40,6 @@ export const SETTINGS_PANEL = 'the settings';
 
 const THEME_KEY = 'raft-lab.theme';
 const LOWER_ROW_KEY = 'raft-lab.lower-row';
-const MORE_SETTINGS_KEY = 'raft-lab.more-settings';
 
 export const useViewStore = defineStore('view', () => {
   const screen = ref<Screen>('live');
@@ -63,7 +62,7 @@ export const useViewStore = defineStore('view', () => {
   /** Colour theme. Read from localStorage for the first paint, then replaced by the lab's stored preference. */
   const theme = ref<Theme>(THEMES.find((name) => name === remembered(THEME_KEY)) ?? 'system');
   const lowerRow = ref<LowerRow>(remembered(LOWER_ROW_KEY) === 'logs' ? 'logs' : 'charts');
-  const moreSettingsOpen = ref(remembered(MORE_SETTINGS_KEY) === 'true');
+  const moreSettingsOpen = ref(false);
 
   watchEffect(() => {
     if (theme.value === 'system') delete document.documentElement.dataset['theme'];
@@ -72,7 +71,6 @@ export const useViewStore = defineStore('view', () => {
   });
   watchEffect(() => {
     remember(LOWER_ROW_KEY, lowerRow.value);
-    remember(MORE_SETTINGS_KEY, String(moreSettingsOpen.value));
   });
 
   /** Selects a node, or deselects it if it is already selected. */

@@ -42,12 +42,13 @@ const tip = computed(() =>
   display: flex;
   justify-content: end;
   min-width: 0;
-  margin: -4px -6px -4px 0;
 }
 
-.button {
+.per-node .button {
   min-width: 0;
-  outline-offset: -4px;
+  height: 18px;
+  padding: 0 2px;
+  gap: 2px;
 }
 
 .button:not(:disabled) {

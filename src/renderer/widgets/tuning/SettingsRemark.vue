@@ -61,7 +61,10 @@ const restartLabel = computed(() => {
   flex: none;
   align-items: center;
   gap: 6px;
-  padding-bottom: 4px;
+}
+
+.restart .button {
+  height: 18px;
 }
 
 .restart .apply {

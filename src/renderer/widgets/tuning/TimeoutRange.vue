@@ -5,7 +5,6 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import NumberField from '../ui/NumberField.vue';
 import { numberLimits } from '../ui/settingField';
-import UiTip from '../ui/UiTip.vue';
 import { withRange } from '../../state/cluster/draft';
 import { useCurveStore } from '../../state/subject/curveStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
@@ -15,7 +14,7 @@ import { colourStyle } from '../ui/colours';
 import PerNodeButton from './PerNodeButton.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** Two-thumb slider and number fields for the election timeout range. A drag applies to the running cluster when it ends. */
+/** The fields and the slider of the election timeout range, as two rows of the parent's grid. A drag applies to the running cluster when it ends. */
 const tuning = useTuningStore();
 const curve = useCurveStore();
 const table = useTableStore();
@@ -88,14 +87,30 @@ const max = computed({
 </script>
 
 <template>
+  <NumberField
+    v-model="min"
+    v-bind="numberLimits('electionTimeoutMin')"
+    label="Minimum timeout"
+    shown-label="Timeout"
+    :step="step"
+    :disabled="fixedMin !== null"
+    :tip="
+      fixedMin ??
+      'The minimum election timeout. A follower waits a random time from this range for its leader, and then starts an election (§5.2). A lower minimum detects crashes sooner, but causes more spurious elections when the leader is merely slow.'
+    "
+  />
+  <NumberField
+    v-model="max"
+    v-bind="numberLimits('electionTimeoutMax')"
+    label="to"
+    :step="step"
+    :disabled="fixedMax !== null"
+    :tip="
+      fixedMax ??
+      'The maximum election timeout. A wider range causes fewer split votes, but delays the first timeout.'
+    "
+  />
   <div class="range">
-    <UiTip
-      text="How long a follower waits to hear from the leader before it starts an election. Each node picks a random timeout from this range every time it resets its timer (§5.2)."
-      side="left"
-    >
-      <h2>Election timeout</h2>
-    </UiTip>
-    <PerNodeButton class="per-node" />
     <SliderRoot
       class="slider"
       :model-value="[minMs, maxMs]"
@@ -140,52 +155,20 @@ const max = computed({
       </span>
       <span>{{ end }} ms</span>
     </div>
-    <div class="fields">
-      <NumberField
-        v-model="min"
-        v-bind="numberLimits('electionTimeoutMin')"
-        label="from"
-        :step="step"
-        :disabled="fixedMin !== null"
-        :tip="
-          fixedMin ??
-          'The minimum election timeout. A lower value detects crashes sooner, but causes more spurious elections when the leader is merely slow.'
-        "
-      />
-      <NumberField
-        v-model="max"
-        v-bind="numberLimits('electionTimeoutMax')"
-        label="to"
-        :step="step"
-        :disabled="fixedMax !== null"
-        :tip="
-          fixedMax ??
-          'The maximum election timeout. A wider range causes fewer split votes, but delays the first timeout.'
-        "
-      />
-    </div>
   </div>
+  <PerNodeButton />
 </template>
 
 <style scoped>
 .range {
-  display: grid;
-  grid-template-columns: auto minmax(0, 1fr);
-  align-items: center;
-  gap: 0 8px;
-}
-
-.slider,
-.scale,
-.fields {
-  grid-column: 1 / -1;
+  grid-column: 1 / 4;
 }
 
 .slider {
   position: relative;
   display: flex;
   align-items: center;
-  height: 22px;
+  height: 18px;
   touch-action: none;
   cursor: pointer;
 }
@@ -230,7 +213,7 @@ const max = computed({
   position: relative;
   display: flex;
   justify-content: space-between;
-  margin-top: -2px;
+  line-height: 14px;
   font-size: var(--size-small);
 }
 
@@ -257,22 +240,14 @@ const max = computed({
 }
 
 .label {
-  left: clamp(72px, var(--place), 100% - 124px);
+  left: clamp(62px, var(--place), 100% - 112px);
   font-weight: 560;
   white-space: nowrap;
   transform: translateX(-50%);
 }
 
-.fields {
-  display: grid;
-  grid-template-columns: auto 1fr auto 1fr;
-  align-items: center;
-  gap: 8px;
-  margin-top: 3px;
-}
-
 /* In a short window, hide the slider's scale; the fields show the exact values. */
-@media (height < 720px) {
+@media (height < 860px) {
   .scale {
     display: none;
   }

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue';
-import { FileUp } from '@lucide/vue';
 import type { DelayFile } from '../../../shared/delays/delayFile';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import {
@@ -10,8 +9,10 @@ import {
   type Distribution,
 } from '../../../shared/delays/distribution';
 import { messageOf } from '../../../shared/basics/errors';
+import { same } from '../../../shared/basics/same';
 import { unusedEpisode } from '../../../shared/delays/linkFiles';
 import { useToastStore } from '../../state/view/toastStore';
+import DelayFileButton from './DelayFileButton.vue';
 import HostDialog from './HostDialog.vue';
 import TextField from './TextField.vue';
 import { useDelayFile, type FileParts } from './useDelayFile';
@@ -26,8 +27,12 @@ const props = defineProps<{
   narrow?: boolean;
   /** Whether the delay is a one-way message latency. If so, round-trip times loaded from a file are halved. */
   oneWay?: boolean;
-  /** Whether the delay is a network's round trip. Without this or `oneWay`, a file is read as disk writes. */
+  /** Whether the delay is a network's round trip. Without this, `oneWay` or `stall`, a file is read as disk writes. */
   roundTrip?: boolean;
+  /** Whether the delay is the duration of a stall. */
+  stall?: boolean;
+  /** The delay that applies while the field is empty. Without this, the field needs a value. */
+  assumed?: Distribution | undefined;
   /** Takes a loaded file for its loss and episodes, or throws to refuse it. Without this, an episode is named as unused. */
   keepFile?: ((file: DelayFile) => void) | undefined;
 }>();
@@ -47,7 +52,11 @@ const {
 /** Description of how the loaded delay file was interpreted, or '' if the delay did not come from a file. */
 const readAs = ref('');
 const toasts = useToastStore();
-const text = computed(() => distributionLabel(model.value));
+const role = computed(() => {
+  if (props.stall) return 'stall';
+  return props.oneWay || props.roundTrip ? 'latency' : 'write';
+});
+const text = computed(() => (same(model.value, props.assumed) ? '' : distributionLabel(model.value)));
 watch(text, () => {
   readAs.value = '';
   fileProblem.value = '';
@@ -61,11 +70,15 @@ const wholeTip = computed(
   () => readAs.value || `${summary.value && `${text.value} ms. `}${props.tip} Examples: ${FORMS}.`,
 );
 
+function delayIn(typed: string): Distribution {
+  return props.assumed && typed.trim() === '' ? props.assumed : parseDistribution(typed);
+}
+
 function problemOf(typed: string): string {
   // A long list of samples is displayed as a label that cannot be parsed.
   if (typed === text.value) return fileProblem.value;
   try {
-    parseDistribution(typed);
+    delayIn(typed);
     return '';
   } catch (error) {
     return messageOf(error);
@@ -74,7 +87,7 @@ function problemOf(typed: string): string {
 
 function take(typed: string): void {
   if (typed === text.value) return;
-  const read = parseDistribution(typed);
+  const read = delayIn(typed);
   if (formatDistribution(read) !== formatDistribution(model.value)) model.value = read;
 }
 
@@ -98,26 +111,19 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
     unit="ms"
     :tip="wholeTip"
     :problem-of="problemOf"
+    :placeholder="assumed && delayInShort(assumed).replace(' ms', '')"
     :disabled="disabled"
     @take="take"
     @input="fileProblem = ''"
     @keydown.esc="fileProblem = ''"
   >
     <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
-    <label
-      class="from-file"
-      title="Load measured delays from a CSV file, ping output or a Prometheus histogram"
-    >
-      <FileUp :size="13" aria-hidden="true" />
-      <span class="unseen">{{ label }}: from a file</span>
-      <input
-        class="unseen"
-        type="file"
-        accept=".csv,.tsv,.txt,.log,.prom,text/*"
-        :disabled="disabled"
-        @change="load($event, oneWay || roundTrip ? 'latency' : 'write', roundTrip)"
-      />
-    </label>
+    <DelayFileButton
+      :label="label"
+      title="Load measured delays from a file, such as a CSV file, the output of a tool or a Prometheus histogram"
+      :disabled="disabled"
+      @choose="load($event, role, roundTrip)"
+    />
     <HostDialog v-model="asking" />
   </TextField>
 </template>
@@ -150,28 +156,5 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
 
 :disabled ~ .summary {
   opacity: 0.55;
-}
-
-.from-file {
-  position: relative;
-  display: grid;
-  place-items: center;
-  padding: 2px;
-  border-radius: 4px;
-  color: var(--text-faint);
-  cursor: pointer;
-}
-
-.from-file:focus-within {
-  outline: 2px solid var(--accent);
-}
-
-.from-file:has(:disabled) {
-  opacity: 0.5;
-  cursor: default;
-}
-
-.from-file:hover {
-  color: var(--text);
 }
 </style>

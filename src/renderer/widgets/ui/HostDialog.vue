@@ -2,6 +2,8 @@
 import UiDialog from './UiDialog.vue';
 import type { FileParts } from './useDelayFile';
 
+/** Asks which host of a ping file to use, or which job of fio's output. */
+defineProps<{ ofJobs?: boolean }>();
 const parts = defineModel<FileParts | null>({ required: true });
 
 function choose(host: string): void {
@@ -14,8 +16,12 @@ function choose(host: string): void {
   <UiDialog
     v-if="parts"
     open
-    title="Choose a host"
-    :about="`The hosts in ${parts.name} differ${parts.chosen === undefined ? ', and none is worst in every respect' : ''}. Choose the one whose round trips and loss to use.`"
+    :title="ofJobs ? 'Choose a job' : 'Choose a host'"
+    :about="
+      ofJobs
+        ? `The jobs in ${parts.name} differ. Choose the one whose write times to use.`
+        : `The hosts in ${parts.name} differ${parts.chosen === undefined ? ', and none is worst in every respect' : ''}. Choose the one whose round trips and loss to use.`
+    "
     @update:open="parts = null"
   >
     <div class="flex-column hosts">

@@ -23,7 +23,7 @@ const props = defineProps<{
   servers: LinkedServers;
   /** The nodes' ids, if they are not 1 to the node count. */
   ids?: readonly NodeId[] | undefined;
-  /** Whether the jitter is on the latency's row, where its label continues the phrase. */
+  /** Whether the sites are on the row of the node count, and the jitter on that of the latency. */
   inline?: boolean;
 }>();
 const emit = defineEmits<{ change: [links: Links] }>();
@@ -60,12 +60,14 @@ function refusal(jitterMs: number): string | null {
     :places="shown.places"
     :ids="ids ?? serverIds(servers.nodes)"
     :latency="shown.latency"
+    :hide-label="inline"
     @change="edit"
   />
   <DistributionField
-    class="latency"
     :model-value="shown.latency"
     :label="shown.places === null ? 'Latency, one way' : 'Latency within a site'"
+    :shown-label="inline ? 'Latency' : undefined"
+    :note="inline ? (shown.places === null ? 'one way' : 'within a site') : undefined"
     one-way
     :narrow="inline"
     :disabled="!isLatencyUsed"

@@ -21,6 +21,9 @@ const props = defineProps<{
   empty?: boolean;
   disabled?: boolean;
   hideLabel?: boolean;
+  /** See `TextField`. */
+  shownLabel?: string | undefined;
+  note?: string | undefined;
 }>();
 const model = defineModel<number>({ required: true });
 /** `enter` fires for every valid edit, even if the value equals the model, and with null if the field is cleared. */
@@ -60,6 +63,10 @@ const stepped = (text: string, steps: number): string =>
     inputmode="decimal"
     :disabled="disabled"
     :hide-label="hideLabel"
+    :shown-label="shownLabel"
+    :note="note"
     @take="take"
-  />
+  >
+    <slot />
+  </TextField>
 </template>

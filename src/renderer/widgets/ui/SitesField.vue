@@ -16,6 +16,7 @@ const props = defineProps<{
   ids: readonly NodeId[];
   /** The cluster's latency. If given, the dialog also edits it, as the latency within a site. */
   latency?: Distribution | undefined;
+  hideLabel?: boolean;
 }>();
 const emit = defineEmits<{ change: [change: { places: Places | null; latency?: Distribution }] }>();
 
@@ -33,7 +34,7 @@ const tip = computed(() => {
 </script>
 
 <template>
-  <label :for="id">{{ SETTINGS.places.label }}</label>
+  <label :for="id" :class="{ unseen: hideLabel }">{{ SETTINGS.places.label }}</label>
   <UiTip :text="tip" side="left">
     <button
       :id="id"

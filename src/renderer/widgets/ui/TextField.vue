@@ -22,6 +22,10 @@ const props = defineProps<{
   placeholder?: string | undefined;
   disabled?: boolean;
   hideLabel?: boolean;
+  /** The part of `label` that is shown, if the form has no room for all of it. */
+  shownLabel?: string | undefined;
+  /** A few words in small type below the label. */
+  note?: string | undefined;
 }>();
 /** `take` gives an edited and valid text. */
 const emit = defineEmits<{ take: [text: string] }>();
@@ -64,7 +68,9 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
 
 <template>
   <div class="text">
-    <label :for="id" :class="{ unseen: hideLabel }">{{ label }}</label>
+    <label :for="id" :class="{ unseen: hideLabel, noted: note }"
+      >{{ shownLabel ?? label }}<span v-if="note" class="small soft">{{ note }}</span></label
+    >
     <UiTip :text="problem || tip" side="left" :held="wrong && field.hasFocus">
       <span class="field" :class="{ wrong }">
         <input
@@ -78,6 +84,7 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
           autocomplete="off"
           spellcheck="false"
           :disabled="disabled && !field.hasFocus"
+          :aria-label="shownLabel || note ? label : undefined"
           :aria-invalid="wrong"
           :aria-description="problem || tip"
           @keydown.enter="enter"
@@ -105,5 +112,17 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
 
 input {
   text-align: right;
+}
+
+/* A value that is assumed looks different from one that was entered. */
+input::placeholder {
+  color: var(--text-soft);
+  font-style: italic;
+  font-weight: 400;
+}
+
+.noted {
+  display: grid;
+  line-height: 12px;
 }
 </style>

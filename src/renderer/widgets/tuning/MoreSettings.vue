@@ -1,0 +1,172 @@
+<script setup lang="ts">
+import { ChevronRight } from '@lucide/vue';
+import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
+import { computed, onBeforeUnmount } from 'vue';
+import { threeDigits } from '../../../shared/basics/format';
+import { isSameLoad, openLoad } from '../../../shared/cluster/load';
+import { MAX_WRITES_PER_SECOND } from '../../../shared/cluster/machineSettings';
+import {
+  FIRST_SETTINGS,
+  isDemonstrationLoad,
+  type ClusterSettings,
+  type Durability,
+} from '../../../shared/cluster/settings';
+import { describeLive } from '../../../shared/predict/description';
+import { SETTINGS } from '../../../shared/settings/settings';
+import { whyNotSet } from '../../../shared/systems/support';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { usePingLossStore } from '../../state/preferences/pingLossStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import { useViewStore } from '../../state/view/viewStore';
+import NumberField from '../ui/NumberField.vue';
+import SegmentedField from '../ui/SegmentedField.vue';
+import { numberLimits, settingNumberField } from '../ui/settingField';
+import SystemField from '../ui/SystemField.vue';
+import UiTip from '../ui/UiTip.vue';
+import LoadDetails from './LoadDetails.vue';
+import StallFields from './StallFields.vue';
+
+/** The button and the popover of the settings that are needed less often. Durability and system wait for a restart. */
+const tuning = useTuningStore();
+const measurement = useMeasurementStore();
+const lab = useLabStore();
+const view = useViewStore();
+const pingLoss = usePingLossStore();
+
+const DURABILITY =
+  'How a node persists its state before it replies. fsync flushes to disk, as Raft requires; OS writes to the page cache only; memory persists nothing. Changing this requires a new cluster.';
+const DURABILITIES: readonly { readonly value: Durability; readonly name: string }[] = [
+  { value: 'fsync', name: 'fsync' },
+  { value: 'os', name: 'OS' },
+  { value: 'memory', name: 'memory' },
+];
+
+const lossPercent = computed({
+  get: () => tuning.entered.loss * 100,
+  set: (value) => void tuning.change({ loss: value / 100 }),
+});
+const load = computed({
+  get: () => tuning.entered.clientLoadPerSecond,
+  set: (value) => void tuning.change(openLoad(value)),
+});
+const durability = computed({
+  get: () => tuning.entered.durability,
+  set: (value) => void tuning.edit({ durability: value }),
+});
+const system = computed({ get: () => tuning.system, set: tuning.planSystem });
+/** Returns the reason why the selected system does not support a setting, or null if it does. */
+const fixed = (setting: keyof ClusterSettings): string | null => whyNotSet(setting, tuning.system);
+
+const writeRate = computed(() => tuning.entered.writesPerSecond ?? null);
+/** The write rate that applies while its field is empty. */
+const impliedRate = computed(() => describeLive({ ...tuning.wanted, writesPerSecond: null }).writesPerSecond);
+
+/** Whether the popover hides a setting that is not at its default. */
+const isMarked = computed(() => {
+  const { entered } = tuning;
+  const hasOtherLoad = tuning.system === undefined && !isSameLoad(entered, FIRST_SETTINGS);
+  const isStated = Boolean(entered.stalls) || writeRate.value !== null || entered.loss > 0;
+  return isStated || hasOtherLoad || entered.durability !== FIRST_SETTINGS.durability;
+});
+
+/** A click outside removes the fields before it moves the focus, which would discard a typed value. */
+function leaveField(): void {
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+onBeforeUnmount(() => (view.moreSettingsOpen = false));
+</script>
+
+<template>
+  <PopoverRoot v-model:open="view.moreSettingsOpen">
+    <PopoverTrigger class="button quiet small-button more" :class="{ marked: isMarked }">
+      More settings <ChevronRight :size="13" aria-hidden="true" />
+    </PopoverTrigger>
+    <PopoverPortal>
+      <PopoverContent
+        class="floating"
+        side="right"
+        align="start"
+        :side-offset="14"
+        :collision-padding="8"
+        aria-label="More settings"
+        @pointer-down-outside="leaveField"
+        @focus-outside.prevent
+      >
+        <div class="form">
+          <NumberField
+            v-model="lossPercent"
+            v-bind="settingNumberField('loss')"
+            @enter="pingLoss.state('live', $event)"
+          />
+          <NumberField
+            v-model="load"
+            v-bind="numberLimits('load')"
+            label="Load"
+            :note="isDemonstrationLoad(tuning.entered) ? 'a demonstration' : undefined"
+            :disabled="fixed('clientLoadPerSecond') !== null"
+            :tip="fixed('clientLoadPerSecond') ?? SETTINGS.load.about"
+          >
+            <LoadDetails :disabled="fixed('clientLoadPerSecond') !== null" />
+          </NumberField>
+          <NumberField
+            :model-value="writeRate ?? impliedRate"
+            label="Write rate"
+            note="not injected"
+            unit="/s"
+            :optional="threeDigits(impliedRate)"
+            :empty="writeRate === null"
+            :min="0"
+            :max="MAX_WRITES_PER_SECOND"
+            :step="10"
+            tip="Log syncs per second on each of your servers. With CheckQuorum, more writes to a slow disk depose the leader more often. The rate changes only the advice, and follows the load while the field is empty."
+            @enter="tuning.change({ writesPerSecond: $event })"
+          />
+          <StallFields />
+          <UiTip :text="fixed('durability') ?? DURABILITY" side="left"><span>Durability</span></UiTip>
+          <SegmentedField
+            v-model="durability"
+            label="Durability"
+            :options="DURABILITIES"
+            :disabled="fixed('durability') !== null"
+          />
+          <p class="full-row small soft">
+            Durability decides whether the nodes flush to this machine’s disk. A write takes that long or the
+            <strong>Disk write</strong> time, whichever is longer. Fast measurements flush only with
+            <strong>Flush to disk</strong>.
+          </p>
+          <SystemField
+            v-model="system"
+            :disabled="measurement.running || lab.connection.kind !== 'connected'"
+            tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
+          />
+        </div>
+      </PopoverContent>
+    </PopoverPortal>
+  </PopoverRoot>
+</template>
+
+<style scoped>
+.button.more {
+  color: var(--text-soft);
+}
+
+.button.more.marked {
+  color: var(--accent);
+}
+
+.form {
+  display: grid;
+  grid-template-columns: 110px 170px;
+  align-items: center;
+  gap: 8px 12px;
+  max-height: var(--reka-popover-content-available-height);
+  padding: 12px 14px;
+  overflow: hidden auto;
+}
+
+p {
+  line-height: 1.35;
+}
+</style>

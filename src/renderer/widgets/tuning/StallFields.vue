@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { same } from '../../../shared/basics/same';
+import { MAX_STALLS_PER_DAY, type Stalls } from '../../../shared/cluster/machineSettings';
+import type { DelayFile } from '../../../shared/delays/delayFile';
+import type { Distribution } from '../../../shared/delays/distribution';
+import { ASSUMED_STALLS } from '../../../shared/predict/advice';
+import { ASSUMED_CONDITIONS, resolveInputs } from '../../../shared/predict/adviceInputs';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import DistributionField from '../ui/DistributionField.vue';
+import NumberField from '../ui/NumberField.vue';
+
+/** The labels and fields of the stalls' duration and rate, as four cells of the parent's grid. */
+const tuning = useTuningStore();
+const stalls = computed((): Stalls => tuning.entered.stalls ?? ASSUMED_STALLS);
+
+function change(part: Partial<Stalls>): void {
+  const changed = { ...stalls.value, ...part };
+  void tuning.change({ stalls: same(changed, ASSUMED_STALLS) ? null : changed });
+}
+
+/** The stalls per day in the file that the duration field is taking, if the file has a rate. */
+let loadedPerDay: number | undefined;
+
+function keepRate(stall: DelayFile): void {
+  const { conditions, evidence } = resolveInputs({ stall }, ASSUMED_CONDITIONS);
+  loadedPerDay = evidence.sources.stallRate === 'measured' ? conditions.stalls.perDay : undefined;
+}
+
+function setDuration(duration: Distribution): void {
+  change({ duration, perDay: loadedPerDay ?? stalls.value.perDay });
+  loadedPerDay = undefined;
+}
+</script>
+
+<template>
+  <DistributionField
+    :model-value="stalls.duration"
+    label="Stall duration"
+    note="not injected"
+    stall
+    :assumed="ASSUMED_STALLS.duration"
+    :keep-file="keepRate"
+    tip="How long a whole node pauses, as in a garbage collection. The recommended range lets the leader survive that. Stalls change only the advice: they are not injected into the running nodes."
+    @update:model-value="setDuration"
+  />
+  <NumberField
+    :model-value="stalls.perDay"
+    label="Stalls per node"
+    note="not injected"
+    unit="/day"
+    :optional="String(ASSUMED_STALLS.perDay)"
+    :empty="stalls.perDay === ASSUMED_STALLS.perDay"
+    :min="0"
+    :max="MAX_STALLS_PER_DAY"
+    :step="1"
+    tip="How often each node stalls. Stalls change only the advice: they are not injected into the running nodes."
+    @enter="change({ perDay: $event ?? ASSUMED_STALLS.perDay })"
+  />
+</template>
