@@ -2,6 +2,7 @@
 import { computed, useTemplateRef } from 'vue';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { majorityOf, type NodeId } from '../../../shared/basics/ids';
+import { same } from '../../../shared/basics/same';
 import { share } from '../../basics/share';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -34,7 +35,11 @@ import { useLinkDrag } from './useLinkDrag';
 import { useRingLayout } from './useRingLayout';
 import { useRingMenu } from './useRingMenu';
 
-const props = defineProps<{ cluster: ClusterSnapshot }>();
+const props = defineProps<{
+  cluster: ClusterSnapshot;
+  /** Whether the slot names the running cluster's faults, which the ring's notes then do not repeat. */
+  faultsNamed?: boolean;
+}>();
 const enlarged = defineModel<boolean>('enlarged', { default: false });
 
 const lab = useLabStore();
@@ -54,6 +59,11 @@ const lines = computed<readonly LinkLine[]>((last) =>
   share(last, linkLines(layout.value, props.cluster.links, isolated.value)),
 );
 const cuts = computed(() => cutSummary(partition.value, lines.value));
+/** A paused view can show earlier cuts than those of the running cluster. */
+const areCutsNamed = computed(() => props.faultsNamed && same(props.cluster.links, running.value.links));
+const isLeaderless = computed(
+  () => props.cluster.leader === null && props.cluster.nodes.length > 1 && props.cluster.strain !== 'halted',
+);
 const faultsBlocked = computed(() =>
   measurement.running || lab.following ? 'A measurement is running: faults would spoil it.' : null,
 );
@@ -162,9 +172,8 @@ function click(node: NodeId): void {
           @keydown.space.prevent.stop="menu.openNode(node.id)"
         />
       </svg>
-      <LeaderlessTime
-        v-if="cluster.leader === null && cluster.nodes.length > 1 && cluster.strain !== 'halted'"
-      />
+      <!-- A scenario omits the elapsed time, which would include the time that the user spends reading. -->
+      <LeaderlessTime v-if="isLeaderless && lab.scenario === null" />
       <RingHint :cluster="running" :drag="drag" :blocked="faultsBlocked" />
       <NodeInspector
         v-if="view.selectedNode !== null && menu.subject.value === null"
@@ -178,7 +187,13 @@ function click(node: NodeId): void {
       />
     </div>
 
-    <RingNotes :cluster="cluster" :cuts="cuts" :round-trips="bySite !== null" :explained="hasLegend" />
+    <RingNotes
+      :cluster="cluster"
+      :cuts="areCutsNamed ? null : cuts"
+      :leaderless="isLeaderless && lab.scenario !== null"
+      :round-trips="bySite !== null"
+      :explained="hasLegend"
+    />
     <RingLegend v-if="hasLegend" />
     <slot />
     <TimeBar v-if="lab.viewPaused" />

@@ -2,12 +2,10 @@
 import { computed, onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
-import { tallyOf } from './nodeLook';
 
 const lab = useLabStore();
 const time = useTemplateRef<HTMLElement>('time');
 const slowdown = computed(() => lab.cluster?.slowdown ?? 1);
-const tally = computed(() => lab.cluster && tallyOf(lab.cluster));
 
 function draw(localMs: number): void {
   const nowMs = lab.buffers.clock.at(localMs);
@@ -27,16 +25,9 @@ onBeforeUnmount(() => {
 
 <template>
   <div class="leaderless" :class="{ clear: slowdown > 1 || lab.viewPaused }">
-    <!-- Scenarios omit the elapsed time, which would include the time the user spends reading. -->
-    <template v-if="lab.scenario !== null">
-      <span>no leader</span>
-      <span v-if="tally" class="tally">votes: {{ tally }}</span>
-    </template>
-    <template v-else>
-      <span class="small">no leader for</span>
-      <strong ref="time"></strong>
-      <span v-if="slowdown > 1" class="small">at full speed</span>
-    </template>
+    <span class="small">no leader for</span>
+    <strong ref="time"></strong>
+    <span v-if="slowdown > 1" class="small">at full speed</span>
   </div>
 </template>
 
@@ -58,12 +49,6 @@ onBeforeUnmount(() => {
 /* In slow motion or a paused view, make the box translucent so that messages behind it stay visible. */
 .clear {
   background: color-mix(in srgb, var(--warn-soft) 45%, transparent);
-}
-
-.tally {
-  max-width: 150px;
-  font-weight: 600;
-  text-align: center;
 }
 
 strong {

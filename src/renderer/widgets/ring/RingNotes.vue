@@ -5,12 +5,15 @@ import { ordinal } from '../../basics/format';
 import { prefersReducedMotion } from '../../basics/motion';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
+import { tallyOf } from './nodeLook';
 
 /** One line of notes below the ring. Its height is constant, so that a partition does not move the nodes. */
-defineProps<{
+const props = defineProps<{
   cluster: ClusterSnapshot;
-  /** Summary of the cut links, or null if there are none. */
+  /** Summary of the cut links, or null if there are none to name. */
   cuts: string | null;
+  /** Whether to say that there is no leader, with the votes so far. */
+  leaderless: boolean;
   /** Whether the ring shows the round trips between sites. */
   roundTrips: boolean;
   /** Whether the ring's legend is shown. */
@@ -19,6 +22,8 @@ defineProps<{
 
 const lab = useLabStore();
 const moment = useMomentStore();
+
+const tally = computed(() => (props.leaderless ? tallyOf(props.cluster) : null));
 
 /** One in this many routine messages is drawn. The server samples them, and the UI does so again if they are many. */
 const drawnEvery = computed(() => {
@@ -31,6 +36,9 @@ const drawnEvery = computed(() => {
 <template>
   <div class="notes">
     <p v-if="lab.following" class="badge truncate tint-accent">One of the measured clusters</p>
+    <p v-if="leaderless" class="badge leaderless truncate tint-warn">
+      no leader{{ tally ? `, votes: ${tally}` : '' }}
+    </p>
     <p v-if="cuts !== null" class="badge cuts truncate tint-warn" :title="cuts">{{ cuts }}</p>
     <p v-if="cluster.timersHeld">election timers are off</p>
     <p v-else-if="explained && cluster.nodes.length > 1">arc: election timer</p>
