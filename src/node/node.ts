@@ -161,6 +161,7 @@ export class RaftNode {
         return;
       case 'persist':
         this.disk.delay = message.delay;
+        if (message.hastens) this.disk.hasten();
         return;
       case 'stop':
         void this.stop();

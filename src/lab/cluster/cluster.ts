@@ -352,7 +352,7 @@ export class Cluster {
     this.guard.expect(this.tuning.slowed);
     if (described === null) return;
     if (!isDeepStrictEqual(writeDelay, this.disks.delay))
-      for (const id of this.servers) this.sendDiskDelay(id);
+      for (const id of this.servers) this.sendDiskDelay(id, this.disks.ownDelay(id) === null);
     const applyAtMs = this.network.refresh();
     if (!isDeepStrictEqual(delays, this.network.delays)) this.#forgetRoundTrips(applyAtMs, delays);
     for (const id of this.servers)
@@ -431,9 +431,12 @@ export class Cluster {
     this.events.report({ kind: 'warning', node: null, text, marker: 'suspended', suspendedMs });
   }
 
-  /** Sends a node its current simulated disk delay, which applies from its next write. */
-  sendDiskDelay(id: NodeId): void {
-    this.members.send(id, { type: 'persist', delay: this.disks.delayOf(id) });
+  /**
+   * Sends a node its current simulated disk delay, which applies from its next write.
+   * @param hastens whether the delay also limits the writes in progress, as a setting does and a fault does not
+   */
+  sendDiskDelay(id: NodeId, hastens = false): void {
+    this.members.send(id, { type: 'persist', delay: this.disks.delayOf(id), ...(hastens && { hastens }) });
     this.#monitor.forgetWrites(this.clock.nowMs() + this.#reporting.intervalMs);
   }
 

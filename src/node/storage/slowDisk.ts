@@ -7,7 +7,7 @@ import type { CompactingStorage } from './storage';
 interface Write {
   readonly sequence: number;
   /** Earliest time at which the write may be reported as durable, cluster ms. */
-  readonly dueMs: number;
+  dueMs: number;
 }
 
 /**
@@ -50,6 +50,14 @@ export class SlowDisk {
     this.writtenSequence = sequence;
     this.settle();
   };
+
+  /** Lets the writes in progress end no later than one that begins now. Call it after `delay` has changed. */
+  hasten(): void {
+    if (this.writes.length === 0) return;
+    const dueMs = this.clock.nowMs() + drawDelayMs(this.delay, this.random);
+    for (const write of this.writes) write.dueMs = Math.min(write.dueMs, dueMs);
+    this.clock.runAbout(dueMs, this.settle);
+  }
 
   private begin(sequence: number): void {
     if (isNone(this.delay) && this.writes.length === 0) return;

@@ -56,6 +56,15 @@ it('a later write is never durable before an earlier one', () => {
   expect(durable.at(-1)).toEqual({ sequence: 2, atMs: 1010 });
 });
 
+it('a shorter delay ends the writes in progress once they are hastened', () => {
+  const disk = diskOf({ kind: 'fixed', ms: 10_000 });
+  disk.over(openMemory(disk.written)).append(persist(1));
+  disk.delay = TWO_MS;
+  disk.hasten();
+  clock.reach(1002);
+  expect(durable).toEqual([{ sequence: 1, atMs: 1002 }]);
+});
+
 it('writes that the real disk does together become durable one by one, at the times drawn', () => {
   const disk = diskOf(TWO_MS);
   const storage = disk.over(new ManualStorage());

@@ -95,8 +95,8 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   /** The ports of all nodes, including the receiver. The node starts running Raft when it receives this message. */
   z.object({ type: z.literal('peers'), ports: z.array(z.tuple([nodeIdSchema, portSchema])) }),
   z.object({ type: z.literal('retune'), applyAtMs: z.number(), timing: timingSchema }),
-  /** Sets the minimum duration of the node's durable writes. */
-  z.object({ type: z.literal('persist'), delay: distributionSchema }),
+  /** Sets the minimum duration of the node's durable writes. With `hastens`, it also limits the writes in progress. */
+  z.object({ type: z.literal('persist'), delay: distributionSchema, hastens: z.optional(z.boolean()) }),
   z.object({ type: z.literal('links'), applyAtMs: z.number(), links: z.array(linkRuleSchema) }),
   z.object({ type: z.literal('campaign') }),
   /** Makes the leader send a heartbeat to all followers at `atMs` (cluster ms), or immediately if omitted. */
