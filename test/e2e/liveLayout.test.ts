@@ -85,7 +85,7 @@ it('the settings stand on one grid, and More settings moves no panel', async () 
   expect(await page.evaluate(panelBoxes)).toEqual(before);
 
   // A click outside closes the popover and keeps the typed value.
-  await page.getByText('Terms and commits').first().click();
+  await page.getByRole('heading', { name: 'Cluster', exact: true }).click();
   await page
     .getByText(/predicted stalls .* 24 per day of 400 ms/)
     .first()

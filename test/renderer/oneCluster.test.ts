@@ -1,5 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
+import { forecastFor } from '../../src/lab/predict/forecast';
 import { recommendRange } from '../../src/lab/predict/recommendRange';
 import { shownFigures } from '../../src/lab/predict/shownFigures';
 import { simulateTrials } from '../../src/lab/simulation/simulateTrials';
@@ -31,6 +32,7 @@ const CLUSTERS = Object.entries({
   'jitter within sites only': live({ places: REGIONS, latency: { kind: 'normal', meanMs: 1, sdMs: 0.3 } }),
   'three sites of one node': live({ nodes: 3, places: REGIONS }),
   'pinged links': live({ latency: { kind: 'empirical', samplesMs: [1, 2, 2, 3, 40] } }),
+  'a disk from fio': live({ persist: { kind: 'histogram', buckets: [{ fromMs: 2, toMs: 30, count: 900 }] } }),
   'logs in memory': live({ durability: 'memory', clientLoadPerSecond: 0 }),
   'closed-loop clients with leases': live({ clientLoadPerSecond: 0, clients: 8, leaseReads: true }),
   'long timeouts': live({ electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 33_000, heartbeatMs: 100 }),
@@ -106,4 +108,11 @@ it.each(['etcd', 'nats', 'ovsdb'] as const)('a new sweep measures %s if Live run
     cluster,
     environment: { persist: { ms: 0 } },
   });
+});
+
+it('Live’s prediction for etcd allows for a stated disk', () => {
+  const cluster = { ...usualSettings('etcd'), latency: LAN.latency, system: 'etcd' } as const;
+  const medianMs = (persist) => forecastFor(describeCluster({ ...cluster, persist })).usual!.p50DowntimeMs!;
+  // An election waits for at least one write.
+  expect(medianMs({ kind: 'fixed', ms: 50 }) - medianMs(null)).toBeGreaterThan(50);
 });

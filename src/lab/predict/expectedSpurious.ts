@@ -61,7 +61,9 @@ export function expectedSpurious(
           ]
         : [
             `Stalls (${stallsInWords(stalls)}): ${predictedPerDay(measuredPerDay)}.`,
-            `Stalls too rare to be seen in that time (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
+            cluster.assumed.stalls
+              ? `Stalls too rare to be seen in that time (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`
+              : `Stalls as stated (${stated}): ${predictedPerDay(rate.stalls)}.`,
             survives,
           ]),
       ...(hasNodeTimeouts(cluster)

@@ -1,4 +1,4 @@
-import { medianOf, p99Of } from './delayTail';
+import { medianOf, shownP99Ms } from './delayTail';
 import { sampleCount, type Distribution } from './distribution';
 import { percentTick, rangeInWords, threeDigits } from '../basics/format';
 
@@ -25,7 +25,7 @@ export function delayInShort(d: Distribution): string {
 /** Formats a delay by the figures of a dashboard: "5 ms", "12 ms, p99 77 ms". */
 export function delayWithP99(d: Distribution): string {
   const median = `${rounded(medianOf(d))} ms`;
-  return d.kind === 'fixed' ? median : `${median}, p99 ${rounded(p99Of(d))} ms`;
+  return d.kind === 'fixed' ? median : `${median}, p99 ${shownP99Ms(d)} ms`;
 }
 
 /** Rounds a delay to three significant digits, but no further than to whole ms. */

@@ -6,8 +6,9 @@ import { hasNodeTimeouts, withNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { Remark } from '../cluster/remarks';
 import { FIRST_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
+import { longestDelayMs } from '../delays/delayTail';
 import { NO_DELAY } from '../delays/distribution';
-import { predictedWrite, withChargedWrites } from '../experiment/chargedWrites';
+import { ASSUMED_WRITE, predictedWrite, withChargedWrites } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields } from '../experiment/liveSettings';
 import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
@@ -89,8 +90,8 @@ export function unrecordedRemarks(live: WantedCluster, experiment: Experiment): 
 
 /** Returns a note if the advice for the user's disk rests on a write rate that the user did not state. */
 export function writeRateRemarks(live: ClusterSettings): Remark[] {
-  const { checkQuorum, writesPerSecond, assumed } = describeLive(live);
-  if (!checkQuorum || assumed.persist || !assumed.writesPerSecond) return [];
+  const { checkQuorum, persist, writesPerSecond, assumed } = describeLive(live);
+  if (!checkQuorum || !assumed.writesPerSecond || longestDelayMs(persist) <= ASSUMED_WRITE.ms) return [];
   return [
     {
       level: 'note',

@@ -2,12 +2,16 @@ import { expect, it } from 'vitest';
 import { answerWarnings } from '../../../src/renderer/widgets/tuning/answerWords';
 
 it.each([
-  [900, 5, /^Late or lost heartbeats/],
-  [5, 900, /on this machine/],
+  [{ network: 900 }, false, /^Late or lost heartbeats/],
+  [{ disk: 900 }, false, /^Slow disk writes/],
+  [{ stalls: 900 }, false, /on this machine/],
+  [{ stalls: 900 }, true, /^Stalls are/],
 ])(
-  '%i elections by the network and %i by stalls are blamed on their main cause',
-  (network, stalls, words) => {
-    const rate = { perDay: network + stalls, network, stalls, disk: 0 };
-    expect(answerWarnings(null, { rate, basis: [] })).toMatchObject([{ text: expect.stringMatching(words) }]);
+  'elections mostly by %j, with stalls stated: %s, are blamed on their main cause',
+  (main, areStallsStated, words) => {
+    const rate = { perDay: 910, network: 5, stalls: 5, disk: 5, ...main };
+    expect(answerWarnings(null, { rate, basis: [] }, areStallsStated)).toMatchObject([
+      { text: expect.stringMatching(words) },
+    ]);
   },
 );

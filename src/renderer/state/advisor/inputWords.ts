@@ -27,14 +27,11 @@ export function goalLines(request: AdviceRequest): string[] {
 
 /** Summarises the environment, one line per input with its source. */
 export function environmentLines({ environment, evidence, system }: AdviceRequest): string[] {
-  const { places, latency, persist, loss, stalls, clientLoadPerSecond = 0 } = environment;
+  const { places, latency, persist, loss, stalls, writesPerSecond, clientLoadPerSecond = 0 } = environment;
   const from = (input: InputName, words: string): string => `${words} (${sourceOf(evidence, input)})`;
   const spread = (delay: Distribution, factor = 1): string =>
     `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
-  const loadSource =
-    environment.writesPerSecond === undefined && sourceOf(evidence, 'writeRate') === 'assumed'
-      ? ' (assumed)'
-      : '';
+  const isLoadAssumed = writesPerSecond === undefined && sourceOf(evidence, 'writeRate') === 'assumed';
   const sites = places ? ` in ${plural(new Set(places.sites).size, 'site')}` : '';
   const link = `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)} (${latencySourceOf(evidence)})`;
   return [
@@ -43,9 +40,14 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
     ...(hasLatencyLink(environment) ? [link] : []),
     from('loss', `loss ${percentTick(loss)}`),
     from('persist', `writes ${spread(persist)}`),
+    ...(writesPerSecond === undefined
+      ? []
+      : [from('writeRate', `write rate ${threeDigits(writesPerSecond)}/s`)]),
     from('stallRate', `stalls ${threeDigits(stalls.perDay)} per day`),
     from('stalls', `stall length p99 ${duration(p99Of(stalls.duration))}`),
-    ...(clientLoadPerSecond > 0 ? [`client load ${threeDigits(clientLoadPerSecond)}/s${loadSource}`] : []),
+    ...(clientLoadPerSecond > 0
+      ? [`client load ${threeDigits(clientLoadPerSecond)}/s${isLoadAssumed ? ' (assumed)' : ''}`]
+      : []),
     ...(system === undefined ? [switchesInWords(environment).join(', ')] : []),
   ];
 }

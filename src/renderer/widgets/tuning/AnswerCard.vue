@@ -99,6 +99,7 @@ const remarks = computed((): Remark[] => {
   const all = answerWarnings(
     measurement.running ? null : subject.result,
     prediction.whyNoLeader === null ? prediction.spurious : null,
+    Boolean(tuning.settings.stalls),
   );
   if (tuning.unsurvivable !== null || isLeaderless.value) return all;
   const interruption =

@@ -25,7 +25,7 @@ const details = computed(() => {
     label="Load options"
     :icon="SlidersHorizontal"
     :tip="details ?? 'Load options: closed-loop clients, value size and percentage of reads.'"
-    side="left"
+    side="right"
     :disabled="disabled"
     :marked="details !== null"
   >

@@ -33,7 +33,10 @@ const blocks = computed(() => {
     { text: predicted, tip: shown.source },
     measured,
   ]);
-  const { name, about, predicted, source, often, stalls } = spuriousRow(prediction.spurious);
+  const { name, about, predicted, source, often, stalls } = spuriousRow(
+    prediction.spurious,
+    Boolean(tuning.settings.stalls),
+  );
   const pauseMs = ranges.stabilityOf(tuning.settings)?.survivesPauseMs;
   return [
     numbers([heading.value, 'predicted', 'measured'], rows),

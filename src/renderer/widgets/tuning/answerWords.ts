@@ -80,16 +80,24 @@ export function interruptionRemark(summary: RunSummary): Remark | null {
   return unfinished === null ? null : { level: 'note', brief, text: unfinished };
 }
 
-function deposedInWords(spurious: ExpectedSpurious | null): string | null {
+function deposedInWords(spurious: ExpectedSpurious | null, areStallsStated: boolean): string | null {
   const rate = spurious?.rate;
   if (!rate || rate.perDay <= DEFAULT_THRESHOLDS.perDay) return null;
-  return rate.network > rate.stalls + rate.disk
-    ? `Late or lost heartbeats are predicted to depose healthy leaders (${predictedPerDay(rate.perDay)}).`
-    : `Healthy leaders are predicted to be deposed on this machine (${predictedPerDay(rate.perDay)}). The verdict leaves out the machine’s own delays.`;
+  const perDay = predictedPerDay(rate.perDay);
+  const blame = (cause: string): string => `${cause} are predicted to depose healthy leaders (${perDay}).`;
+  if (rate.network > rate.stalls + rate.disk) return blame('Late or lost heartbeats');
+  if (rate.disk > rate.stalls) return blame('Slow disk writes');
+  return areStallsStated
+    ? blame('Stalls')
+    : `Healthy leaders are predicted to be deposed on this machine (${perDay}). The verdict leaves out the machine’s own delays.`;
 }
 
 /** Returns warnings about conditions that make the displayed results misleading, each with a remedy. */
-export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious | null): Remark[] {
+export function answerWarnings(
+  result: Pool | null,
+  spurious: ExpectedSpurious | null,
+  areStallsStated = false,
+): Remark[] {
   const narrow = result && narrowRangesWarning([result]);
   return [
     {
@@ -101,7 +109,7 @@ export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious |
       brief: 'Delays may have raised the rate.',
       text: result !== null && narrow === null ? contamination(result) : null,
     },
-    { brief: 'Healthy leaders may be deposed.', text: deposedInWords(spurious) },
+    { brief: 'Healthy leaders may be deposed.', text: deposedInWords(spurious, areStallsStated) },
   ].flatMap(({ brief, text }): Remark[] => (text === null ? [] : [{ level: 'warning', brief, text }]));
 }
 

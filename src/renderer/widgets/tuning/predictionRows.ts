@@ -26,10 +26,11 @@ export interface SpuriousRow extends Pick<PredictionRow, 'name' | 'about' | 'pre
 }
 
 /** Builds the table row for the predicted rate of spurious elections, the main cost of short timeouts. */
-export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
+export function spuriousRow(spurious: ExpectedSpurious | null, areStallsStated = false): SpuriousRow {
   const expected = spurious?.rate ?? null;
   const often = expected !== null && expected.perDay > DEFAULT_THRESHOLDS.perDay;
   const basis = spurious?.basis.join(' ') ?? '';
+  const source = areStallsStated ? 'stated' : 'assumed';
   const observedMs = spurious?.stallsObservedMs;
   return {
     name: 'spurious elections',
@@ -39,8 +40,8 @@ export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
     source: often ? `More than ${thresholdWords('perDay', DEFAULT_THRESHOLDS.perDay)}. ${basis}` : basis,
     stalls:
       observedMs === undefined
-        ? 'assumed, not measured'
-        : `assumed + ${duration(observedMs, 'coarse')} measured`,
+        ? `${source}, not measured`
+        : `${source} + ${duration(observedMs, 'coarse')} measured`,
     often,
   };
 }

@@ -117,7 +117,7 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
     @input="fileProblem = ''"
     @keydown.esc="fileProblem = ''"
   >
-    <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
+    <span v-if="summary" class="summary" aria-hidden="true">{{ summary.replace(' ms', '\u00a0ms') }}</span>
     <DelayFileButton
       :label="label"
       title="Load measured delays from a file, such as a CSV file, the output of a tool or a Prometheus histogram"
@@ -141,7 +141,7 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
 .summary {
   position: absolute;
   right: 19px;
-  left: 2px;
+  left: 0;
   font-size: var(--size-small);
   line-height: 1;
   font-weight: 520;

@@ -60,7 +60,7 @@ function refusal(jitterMs: number): string | null {
     :places="shown.places"
     :ids="ids ?? serverIds(servers.nodes)"
     :latency="shown.latency"
-    :hide-label="inline"
+    :narrow="inline"
     @change="edit"
   />
   <DistributionField

@@ -7,7 +7,7 @@ defineProps<{
   label: string;
   icon: Component;
   tip: string;
-  side: 'top' | 'left';
+  side: 'top' | 'right';
   disabled?: boolean;
   /** Whether to highlight the button because the popover contains non-default settings. */
   marked?: boolean;

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ChevronDown } from '@lucide/vue';
 import { computed, ref, useId } from 'vue';
+import { plural } from '../../../shared/basics/format';
 import type { NodeId } from '../../../shared/basics/ids';
 import type { Distribution } from '../../../shared/delays/distribution';
 import type { Places } from '../../../shared/delays/places';
@@ -16,15 +17,15 @@ const props = defineProps<{
   ids: readonly NodeId[];
   /** The cluster's latency. If given, the dialog also edits it, as the latency within a site. */
   latency?: Distribution | undefined;
-  hideLabel?: boolean;
+  /** Whether the field shares its row, and so has no label and only counts the sites. */
+  narrow?: boolean;
 }>();
 const emit = defineEmits<{ change: [change: { places: Places | null; latency?: Distribution }] }>();
 
 const id = useId();
 const open = ref(false);
-const names = computed(() =>
-  props.places === null ? 'one site' : sitesInUse(props.places, props.ids.length).join(', '),
-);
+const sites = computed(() => props.places && sitesInUse(props.places, props.ids.length));
+const names = computed(() => sites.value?.join(', ') ?? 'one site');
 const tip = computed(() => {
   if (props.ids.length < 2) return 'Several sites need at least two nodes.';
   return props.places === null
@@ -34,7 +35,7 @@ const tip = computed(() => {
 </script>
 
 <template>
-  <label :for="id" :class="{ unseen: hideLabel }">{{ SETTINGS.places.label }}</label>
+  <label :for="id" :class="{ unseen: narrow }">{{ SETTINGS.places.label }}</label>
   <UiTip :text="tip" side="left">
     <button
       :id="id"
@@ -45,7 +46,7 @@ const tip = computed(() => {
       :disabled="ids.length < 2"
       @click="open = true"
     >
-      <span>{{ names }}</span>
+      <span>{{ narrow && sites ? plural(sites.length, 'site') : names }}</span>
       <ChevronDown :size="13" aria-hidden="true" />
     </button>
   </UiTip>
