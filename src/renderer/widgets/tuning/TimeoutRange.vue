@@ -111,57 +111,68 @@ const max = computed({
     "
   />
   <div class="range">
-    <SliderRoot
-      class="slider"
-      :model-value="[minMs, maxMs]"
-      :min="0"
-      :max="end"
-      :step="step"
-      :disabled="fixedMax !== null"
-      aria-label="Election timeout range"
-      @update:model-value="moved"
-      @value-commit="released"
-      @pointerdown.capture="isPointing = true"
-      @lostpointercapture="letGo"
-    >
-      <SliderTrack class="track">
+    <div>
+      <SliderRoot
+        class="slider"
+        :model-value="[minMs, maxMs]"
+        :min="0"
+        :max="end"
+        :step="step"
+        :disabled="fixedMax !== null"
+        aria-label="Election timeout range"
+        @update:model-value="moved"
+        @value-commit="released"
+        @pointerdown.capture="isPointing = true"
+        @lostpointercapture="letGo"
+      >
+        <SliderTrack class="track">
+          <span class="marks">
+            <span
+              v-if="fixedMax === null"
+              class="fragile"
+              :style="{ left: placeOf(minMs), right: `calc(100% - ${placeOf(curve.fragileUntilMs(minMs))})` }"
+            ></span>
+            <span
+              v-if="advised"
+              class="advised"
+              :style="{ left: advised.place, color: advised.colour }"
+            ></span>
+          </span>
+          <SliderRange class="filled" />
+        </SliderTrack>
+        <SliderThumb
+          class="thumb"
+          aria-label="Shortest election timeout"
+          :aria-valuetext="`${minMs} milliseconds`"
+        />
+        <SliderThumb
+          class="thumb"
+          aria-label="Longest election timeout"
+          :aria-valuetext="`${maxMs} milliseconds`"
+        />
+      </SliderRoot>
+      <div class="scale faint" aria-hidden="true">
+        <span>0</span>
         <span class="marks">
-          <span
-            v-if="fixedMax === null"
-            class="fragile"
-            :style="{ left: placeOf(minMs), right: `calc(100% - ${placeOf(curve.fragileUntilMs(minMs))})` }"
-          ></span>
-          <span v-if="advised" class="advised" :style="{ left: advised.place, color: advised.colour }"></span>
+          <span v-if="advised" class="label" :style="{ '--place': advised.place, color: advised.colour }">{{
+            advised.label
+          }}</span>
         </span>
-        <SliderRange class="filled" />
-      </SliderTrack>
-      <SliderThumb
-        class="thumb"
-        aria-label="Shortest election timeout"
-        :aria-valuetext="`${minMs} milliseconds`"
-      />
-      <SliderThumb
-        class="thumb"
-        aria-label="Longest election timeout"
-        :aria-valuetext="`${maxMs} milliseconds`"
-      />
-    </SliderRoot>
-    <div class="scale faint" aria-hidden="true">
-      <span>0</span>
-      <span class="marks">
-        <span v-if="advised" class="label" :style="{ '--place': advised.place, color: advised.colour }">{{
-          advised.label
-        }}</span>
-      </span>
-      <span>{{ end }} ms</span>
+        <span>{{ end }} ms</span>
+      </div>
     </div>
+    <PerNodeButton />
   </div>
-  <PerNodeButton />
 </template>
 
 <style scoped>
+/* The button grows with the ranges per node that it shows. */
 .range {
-  grid-column: 1 / 4;
+  display: grid;
+  grid-column: 1 / -1;
+  grid-template-columns: minmax(0, 1fr) fit-content(45%);
+  align-items: start;
+  gap: 10px;
 }
 
 .slider {

@@ -116,6 +116,7 @@ input {
 
 /* A value that is assumed looks different from one that was entered. */
 input::placeholder {
+  padding-right: 2px;
   color: var(--text-soft);
   font-style: italic;
   font-weight: 400;
