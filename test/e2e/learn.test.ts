@@ -56,7 +56,7 @@ it('a lesson shows a split vote in slow motion by keyboard, goes back, and can b
   await page.keyboard.press('3');
   await page.getByText('Correct: None of them').waitFor();
   await page.getByText('no leader · term 2').waitFor();
-  const tally = await page.getByText(/^no leader, votes: /).innerText();
+  const tally = await page.getByText('no leader, votes: ').innerText();
   expect(tally.match(/\d/g)?.sort()).toEqual(['1', '1', '1']);
   for (const letter of 'ABC') expect(await node(letter).getAttribute('aria-label')).toContain(', candidate,');
   await expectAccessible(page);

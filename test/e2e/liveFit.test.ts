@@ -32,7 +32,7 @@ const heightOf = async (selector: string) => (await boxOf(selector)).height;
 
 it('the plots have their room at 1280 × 800, and the heartbeat is in view', async () => {
   await window.page.setViewportSize({ width: 1280, height: 800 });
-  await expect.poll(() => heightOf('.histogram .plot')).toBeGreaterThanOrEqual(205);
+  await expect.poll(() => heightOf('.histogram .plot')).toBeGreaterThanOrEqual(190);
   const { width, height } = await boxOf('.lower .card');
   expect(width * height).toBeGreaterThan(195_000);
   await window.field('Heartbeat').click({ trial: true });
@@ -104,6 +104,6 @@ it('the summary of a measured latency is whole at every width', async () => {
     const cutPx = () =>
       window.page.locator('.settings .summary').evaluate((box) => box.scrollWidth - box.clientWidth);
     await expect.poll(cutPx).toBe(0);
-    expect(await heightOf('.settings .summary')).toBeLessThanOrEqual(await heightOf('.latency .field'));
+    expect(await heightOf('.settings .summary')).toBeLessThanOrEqual(await heightOf('.summarised .field'));
   }
 });

@@ -9,7 +9,7 @@ let page: Page;
 
 setUpWindow({ cluster: QUIET }, (started) => ({ window, page } = started));
 
-const PADDING_PX = 7;
+const PADDING_PX = 5;
 const selected = () => page.evaluate(() => String(getSelection()));
 
 /** The point this far left of the end of a field's text, which is right-aligned. */

@@ -47,10 +47,10 @@ const disc = (node: number): Locator => page.locator(`[data-node="${node}"] .dis
 describe('the ring', () => {
   it('cuts a link when a node is dragged onto another, and mends it the same way', async () => {
     await drag(await centre(disc(1)), await centre(disc(3)));
-    await page.getByText('1 link cut').waitFor();
+    await page.locator('.ring .faults').getByText('A→C, C→A cut.').waitFor();
     expect(await page.getByRole('menu').count()).toBe(0);
     await drag(await centre(disc(3)), await centre(disc(1)));
-    await page.getByText('1 link cut').waitFor({ state: 'detached' });
+    await page.locator('.ring .faults').getByText('A→C, C→A cut.').waitFor({ state: 'detached' });
   });
 
   it('cuts one way with Shift', async () => {

@@ -179,6 +179,20 @@ it('stalls and the write rate reach the advice, and an empty field restores the 
   expect(running()).toMatchObject({ stalls: null, writesPerSecond: null });
 });
 
+it('a log gives the stalls their duration and their rate in one step', async () => {
+  const { button, pass } = await live();
+  await showMoreSettings();
+  await load('Stall duration', fixture('inputs/etcd-sync-grep-log.txt'), () => {
+    expect(running().stalls).toMatchObject({
+      perDay: expect.closeTo(2.5, 1),
+      duration: { kind: 'empirical' },
+    });
+  });
+  await click(button('Undo settings change'));
+  await pass(300);
+  expect(running().stalls).toBeNull();
+});
+
 it('with CheckQuorum and an entered disk, the settings say that the write rate is assumed until it is entered', async () => {
   const { text } = await live({ persist: SLOW, checkQuorum: true });
   expect(text()).toContain('Assumes 2 writes per second.');

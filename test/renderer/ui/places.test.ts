@@ -35,7 +35,7 @@ describe('the Sites setting', () => {
     await click(button('Apply'));
     await pass(100);
     expect(lastCall('retune')).toEqual({ places: THREE_REGIONS, latency: fixed(0.5) });
-    expect(button('Sites').textContent).toBe('us-east, london, singapore');
+    expect(button('Sites: us-east, london, singapore').textContent).toBe('3 sites');
     expect(drawnSites()).toEqual(['Site us-east: A, D', 'Site london: B, E', 'Site singapore: C']);
     for (const roundTrip of ['80 ms', '236 ms', '168 ms'])
       expect(
