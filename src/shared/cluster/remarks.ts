@@ -109,14 +109,7 @@ export function remarksOn(
         text: `${s.nodes} nodes tolerate ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, the same as ${s.nodes - 1}.`,
       });
     if (hasOneRange && widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)
-      remarks.push({
-        level: 'note',
-        brief: 'This latency splits few votes.',
-        text:
-          addedMs === 0
-            ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`
-            : 'The range is over 200 × the latency: latency alone causes few split votes.',
-      });
+      remarks.push(onFastNetwork(oneWayMs, addedMs === 0, s.persist ? medianOf(s.persist) : writeMs));
   } else
     remarks.push({
       level: 'note',
@@ -124,6 +117,23 @@ export function remarksOn(
       text: 'A single node is its own majority, so it becomes leader immediately.',
     });
   return remarks;
+}
+
+/** Says whether the disk or the network splits the votes. A vote request waits for one write and one message. */
+function onFastNetwork(oneWayMs: number, isLoopback: boolean, writeMs: number): Remark {
+  if (writeMs > oneWayMs)
+    return {
+      level: 'note',
+      brief: 'The disk decides the split votes.',
+      text: `A vote request waits ${ms(writeMs)} for the disk and ${ms(oneWayMs)} for the network, so the disk causes most split votes.`,
+    };
+  return {
+    level: 'note',
+    brief: 'This latency splits few votes.',
+    text: isLoopback
+      ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`
+      : 'The range is over 200 × the latency: latency alone causes few split votes.',
+  };
 }
 
 /** Timer lateness, as a fraction of the minimum election timeout, at which healthy leaders get deposed. */

@@ -54,6 +54,12 @@ describe('advice on legal settings', () => {
     expect(texts(local, 0.24)[0]).toContain('Loopback takes about 0.12 ms');
   });
 
+  it('names the disk on a fast network only if a write takes longer than a message', () => {
+    const noteWith = (ms) => texts({ latency: { kind: 'fixed', ms: 0.3 }, persist: { kind: 'fixed', ms } });
+    expect(noteWith(12)).toEqual([expect.stringContaining('12 ms for the disk and 0.3 ms for the network')]);
+    expect(noteWith(0.1)).toEqual([expect.stringContaining('latency alone causes few split votes')]);
+  });
+
   it('notes that an even cluster survives no more crashes than one node fewer', () => {
     expect(texts({ nodes: 4 })[0]).toBe('note: 4 nodes tolerate 1 crash, the same as 3.');
     expect(texts({ nodes: 2 })[0]).toBe('note: 2 nodes tolerate 0 crashes, the same as 1.');

@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue';
 import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import { preferredNodes, rangeOfNode } from '../../../shared/cluster/nodeTimeouts';
+import { quickestWriteMs } from '../../../shared/experiment/chargedWrites';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { siteOf } from '../../../shared/delays/places';
@@ -69,7 +70,8 @@ function setBound(node: NodeId, bound: 'min' | 'max', ms: number): void {
 
 const warning = computed(() =>
   withheld.value === null
-    ? remarksOn(draft.value).find(({ level }) => level === 'warning')?.text
+    ? remarksOn(draft.value, null, quickestWriteMs(draft.value)).find(({ level }) => level === 'warning')
+        ?.text
     : `${withheldVotesInWords(withheld.value, draft.value, { idOf: tuning.idOf })} ${SAME_MINIMUM}`,
 );
 
