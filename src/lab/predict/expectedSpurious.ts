@@ -1,6 +1,7 @@
 import { ASSUMED_STALLS, type SpuriousRate } from '../../shared/predict/advice';
 import { majorityOf } from '../../shared/basics/ids';
 import { delayInWords } from '../../shared/delays/delayWords';
+import { isNone } from '../../shared/delays/distribution';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../shared/predict/adviceFigures';
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -41,6 +42,7 @@ export function expectedSpurious(
   const stalls = running?.measured.stalls;
   const measuredPerDay = stalls === undefined ? 0 : measuredStallsPerDay(cluster, stalls);
   const stated = `${threeDigits(cluster.stalls.perDay)} per day per node, of ${delayInWords(cluster.stalls.duration)}`;
+  const hasSyncs = elections.diskStallsLeader === true && !isNone(cluster.persist);
   const survives = `The leader survives a pause of up to ${duration(survivesPauseMs(elections))}, ${NO_LOST_HEARTBEAT}.`;
   return {
     rate: { ...rate, perDay: rate.perDay + measuredPerDay, stalls: rate.stalls + measuredPerDay },
@@ -54,10 +56,13 @@ export function expectedSpurious(
             `Replies that wait for a follower’s write, at ${writeRateInWords(cluster)}: ${predictedPerDay(rate.disk)}.`,
           ]
         : []),
+      ...(hasSyncs
+        ? [`Slow syncs on the leader, at ${writeRateInWords(cluster)}: ${predictedPerDay(rate.disk)}.`]
+        : []),
       ...(stalls === undefined
         ? [
             `Stalls (${cluster.assumed.stalls ? `assumed: ${STALLS}` : stated}): ${predictedPerDay(rate.stalls)}.`,
-            `${survives} Stalls${elections.diskStallsLeader ? ' and slow disk syncs' : ''} were not measured: a longer one can depose it.`,
+            `${survives} Stalls${elections.diskStallsLeader && !hasSyncs ? ' and slow disk syncs' : ''} were not measured: a longer one can depose it.`,
           ]
         : [
             `Stalls (${stallsInWords(stalls)}): ${predictedPerDay(measuredPerDay)}.`,

@@ -78,8 +78,17 @@ describe('predict', () => {
   it('takes a range for candidates and a leader, and refuses them for another system', async () => {
     const out = await asText('--nodes 3 --latency 15 --trials 200 --candidate-timeout 40-90 --leader 2');
     expect(out).toContain('candidates 40–90 ms · leader B');
-    const { code, err } = await raftLab('predict --system etcd --persist 5');
-    expect([code, err]).toEqual([2, expect.stringContaining('advise --for etcd --persist')]);
+    const { code, err } = await raftLab('predict --system etcd --candidate-timeout 40-90');
+    expect([code, err]).toEqual([2, expect.stringContaining('applies only to the built-in nodes')]);
+  });
+
+  it('takes another system’s disk, and names its slow syncs as a cause of elections', async () => {
+    const [usual, slow] = await Promise.all(
+      ['', '--persist 50+1%:3000'].map((disk) => asJson(`--system etcd --trials 200 ${disk}`)),
+    );
+    expect(slow.simulated.downtimeMs.p50).toBeGreaterThan(usual.simulated.downtimeMs.p50);
+    expect(slow.spurious.perDay).toBeGreaterThan(usual.spurious.perDay + 1);
+    expect(slow.spurious.basis.join(' ')).toContain('Slow syncs on the leader, at 50 writes per second');
   });
 
   it('gives one rate of spurious elections for the current range', async () => {

@@ -22,7 +22,7 @@ import { NODE_TIMEOUT_FLAG } from '../../../terminal/flags/nodeTimeout';
 
 type Texts = ReadonlyMap<string, readonly string[]>;
 
-const BUILT_IN_ONLY = ['persist', 'timerNoise', 'timerQuantum', 'timerPhase', 'candidateTimeout'];
+const BUILT_IN_ONLY = ['timerNoise', 'timerQuantum', 'timerPhase', 'candidateTimeout'];
 /** The flags that a command for the built-in nodes takes from the system's setting, instead of as typed. */
 const RESTATED = ['system', 'nodes', 'electionTimeout', 'heartbeat', 'preVote', 'checkQuorum', 'nodeTimeout'];
 
@@ -43,12 +43,8 @@ export function systemCluster(
       `${problem} The built-in nodes come closest to ${SYSTEMS[id].name} with this command: ${equivalentCommand(cluster, own, texts)}`,
     );
   const unmodelled = BUILT_IN_ONLY.find((key) => texts.has(key));
-  if (unmodelled !== undefined) {
-    const problem = `${typedName(unmodelled)} applies only to the built-in nodes, not with --system.`;
-    throw unmodelled === 'persist' && own.length === 0
-      ? new LabError('bad-argument', `${problem} Use raft-lab advise --for ${id} --persist instead.`)
-      : refusal(problem);
-  }
+  if (unmodelled !== undefined)
+    throw refusal(`${typedName(unmodelled)} applies only to the built-in nodes, not with --system.`);
   if (own.length === 0) return cluster;
   const whyNot = whyNoMemberTimeouts(id);
   if (whyNot !== null) throw refusal(`--node-timeout does not apply: ${whyNot}.`);
@@ -64,7 +60,7 @@ function equalMembers(id: SystemId, flags: Values<typeof CLUSTER_FLAGS>, texts: 
       [...texts.keys()].filter((key) => key !== 'nodeTimeout'),
     );
   // `clusterOf` would refuse the flags that only a measurement of this system lacks, in a measurement's words.
-  const omitted = Object.fromEntries([...BUILT_IN_ONLY, 'leader'].map((key) => [key, undefined]));
+  const omitted = Object.fromEntries([...BUILT_IN_ONLY, 'leader', 'persist'].map((key) => [key, undefined]));
   const settings = clusterOf({ ...flags, ...omitted, system });
   const setting = systemSetting(system, settings);
   if ('problem' in setting) throw new LabError('bad-argument', setting.problem);
