@@ -67,13 +67,15 @@ describe('Try it live', () => {
     expect([running().persist ?? null, running().writesPerSecond ?? null]).toEqual([null, null]);
   });
 
-  it('names what it removes', async () => {
+  it('names what it assumes and removes', async () => {
     const { text } = await live({
       leaseReads: true,
       nodeTimeouts: [{ node: 1, range: { minMs: 100, maxMs: 140 } }],
     });
     await tryLive(() => ({ ...FIRST_ENVIRONMENT, checkQuorum: false }));
-    expect(text()).toMatch(/The ranges per node are removed.*The client load is off.*Lease reads are off/);
+    expect(text()).toMatch(
+      /3 ms, p99 15 ms is the Advisor’s assumption.*The ranges per node are removed.*The client load is off.*Lease reads are off/,
+    );
   });
 });
 

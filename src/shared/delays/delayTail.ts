@@ -1,5 +1,6 @@
 import type { Distribution } from './distribution';
 import { unreachable } from '../basics/errors';
+import { same } from '../basics/same';
 import { firstIndex, histogramQuantile, histogramTail } from './histogram';
 
 const HALVINGS = 60;
@@ -102,9 +103,12 @@ export function delayWithTail(
   return { kind: 'lognormal', medianMs, sigma: Math.min(10, Number(sigma.toFixed(4))) };
 }
 
-/** Returns a delay's p99 for a field. Rounding restores the p99 that `delayWithTail` was given. */
+/** Returns a delay's p99 to three digits, or to four if `delayWithTail` needs the fourth to give this delay. */
 export function shownP99Ms(d: Distribution): number {
-  return d.kind === 'fixed' ? d.ms : Number(p99Of(d).toPrecision(3));
+  if (d.kind === 'fixed') return d.ms;
+  const rounded = (digits: number): number => Number(p99Of(d).toPrecision(digits));
+  const restores = (digits: number): boolean => same(delayWithTail(medianOf(d), rounded(digits)), d);
+  return rounded(!restores(3) && restores(4) ? 4 : 3);
 }
 
 /** Returns a clause on why `delayWithTail` ignores this p99, or null if the delay has it. */

@@ -91,6 +91,12 @@ describe('the field Disk write', () => {
     expect(running().persist).toEqual(SLOW);
   });
 
+  it('shows a p99 of four digits as it was typed', async () => {
+    await live({ persist: SLOW });
+    await enter('Disk write, p99', '1234');
+    expect(shown()).toEqual(['12', '1234']);
+  });
+
   it('says that a median above the p99 removes the p99', async () => {
     const { text } = await live({ persist: SLOW });
     await enter('Disk write', '100');

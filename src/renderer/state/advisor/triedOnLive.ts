@@ -4,6 +4,7 @@ import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings, Timing } from '../../../shared/cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
+import { delayWithP99 } from '../../../shared/delays/delayWords';
 import { predictedWrite } from '../../../shared/experiment/chargedWrites';
 import { ASSUMED_STALLS, DEFAULT_GOAL, type AdviceRequest } from '../../../shared/predict/advice';
 import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
@@ -49,22 +50,25 @@ export function withAdvised(live: ClusterSettings, timing: Timing, request: Advi
 }
 
 /**
- * Names what `withAdvised` removed from Live, and what Live cannot take.
+ * Names what `withAdvised` assumed or removed on Live, and what Live cannot take.
  *
  * @param target Live's split-vote target, or null
  */
 export function triedRemarks(
   before: ClusterSettings,
   after: ClusterSettings,
-  { goal, statedGoals = [], pauseMs = 0 }: AdviceRequest,
+  request: AdviceRequest,
   target: number | null,
 ): string[] {
+  const { goal, statedGoals = [], pauseMs = 0 } = request;
+  const assumedDisk = isDiskAssumed(request) && after.persist ? delayWithP99(after.persist) : null;
   const hasOtherGoals =
     statedGoals.some((name) => name !== 'splitVotes' || goal.splitVotes !== target) ||
     goal.spuriousPerDay !== DEFAULT_GOAL.spuriousPerDay ||
     goal.heartbeatsPerSecond !== null ||
     pauseMs > 0;
   return [
+    assumedDisk !== null && `The disk write of ${assumedDisk} is the Advisor’s assumption.`,
     hasNodeTimeouts(before) && 'The ranges per node are removed, because the advice is for one range.',
     hasClients(before) && !hasClients(after) && 'The client load is off, as in the advice.',
     before.leaseReads === true && after.leaseReads !== true && 'Lease reads are off, as in the advice.',
