@@ -68,7 +68,6 @@ export interface ClusterOptions {
 export class Cluster {
   /** The external Raft system that the cluster runs, or undefined for the built-in nodes. */
   readonly system: MeasuredSystem | undefined;
-  readonly whyNoSlowDisk: string | undefined;
   /** Timing limits of the host processes. Defined only if the nodes share processes with other clusters' nodes. */
   readonly hosting: Hosting | undefined;
   readonly clock: ClusterClock;
@@ -127,10 +126,9 @@ export class Cluster {
     this.#nodeConfigs = new NodeConfigs(this, { seed: options.seed, reporting: this.#reporting });
     this.#spawner = options.spawner;
     this.system = options.spawner.system;
-    this.whyNoSlowDisk = options.spawner.whyNoSlowDisk;
     this.hosting = options.hosting ?? options.spawner.hosting;
     this.tuning = new Tuning(options.settings, this.system, options.timersHeld);
-    this.disks = new Disks(options.dataFolder, this.tuning);
+    this.disks = new Disks(options.dataFolder, this.tuning, options.spawner.whyNoSlowDisk);
     this.membership = new ClusterMembership(serverIds(options.settings.nodes));
     this.elections = new ElectionReporter(
       () => this.membership.voters.length,
@@ -201,7 +199,7 @@ export class Cluster {
     if (options.settings.durability !== 'memory') await makeSubfolder(options.dataFolder, 2);
     const cluster = new Cluster(options);
     try {
-      if (options.settings.persist) cluster.requireSlowDisks();
+      if (options.settings.persist) cluster.disks.requireDelayable();
       await Promise.all(cluster.servers.map((id) => cluster.recoverNode(id)));
     } catch (error) {
       await cluster.stop();
@@ -245,11 +243,6 @@ export class Cluster {
     if (this.#stopped) throw new LabError('not-running', 'The cluster has been stopped: start a new one.');
   }
 
-  /** @throws LabError `unsupported` if the writes of this cluster's nodes cannot be delayed */
-  requireSlowDisks(): void {
-    if (this.whyNoSlowDisk !== undefined) throw new LabError('unsupported', this.whyNoSlowDisk);
-  }
-
   snapshot(): ClusterSnapshot {
     return {
       settings: this.settings,
@@ -288,7 +281,7 @@ export class Cluster {
    */
   async retune(change: Retune): Promise<void> {
     this.requireOpen();
-    if (change.persist) this.requireSlowDisks();
+    if (change.persist) this.disks.requireDelayable();
     await this.#retuned(() => this.tuning.change(change));
   }
 

@@ -12,11 +12,19 @@ import type { Tuning } from './tuning';
 export class Disks {
   readonly #folder: string;
   readonly #tuning: Pick<Tuning, 'settings' | 'slowdown'>;
+  readonly #whyNoDelay: string | undefined;
   readonly #own = new Map<NodeId, Distribution>();
 
-  constructor(folder: string, tuning: Pick<Tuning, 'settings' | 'slowdown'>) {
+  /** @param whyNoDelay the reason why these nodes' writes cannot be delayed, if they cannot */
+  constructor(folder: string, tuning: Pick<Tuning, 'settings' | 'slowdown'>, whyNoDelay?: string) {
     this.#folder = folder;
     this.#tuning = tuning;
+    this.#whyNoDelay = whyNoDelay;
+  }
+
+  /** @throws LabError `unsupported` if the nodes' writes cannot be delayed */
+  requireDelayable(): void {
+    if (this.#whyNoDelay !== undefined) throw new LabError('unsupported', this.#whyNoDelay);
   }
 
   get folder(): string {

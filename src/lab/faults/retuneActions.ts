@@ -43,7 +43,7 @@ export async function setLossBursts(cluster: Cluster, bursts: LossBursts | null)
 
 /** Overrides one node's disk write delay, or clears the override if null. The override survives restarts. */
 export function setOwnPersist(cluster: Cluster, id: NodeId, delay: Distribution | null): void {
-  cluster.requireSlowDisks();
+  cluster.disks.requireDelayable();
   const change = cluster.disks.setOwnDelay(id, delay);
   cluster.sendDiskDelay(id);
   cluster.events.report({ kind: 'fault', node: id, ...change });
