@@ -83,9 +83,8 @@ describe('predict', () => {
   });
 
   it('takes another system’s disk, and names its slow syncs as a cause of elections', async () => {
-    const [usual, slow] = await Promise.all(
-      ['', '--persist 50+1%:3000'].map((disk) => asJson(`--system etcd --trials 200 ${disk}`)),
-    );
+    const usual = await asJson('--system etcd --trials 200');
+    const slow = await asJson('--system etcd --trials 200 --persist 50+1%:3000');
     expect(slow.simulated.downtimeMs.p50).toBeGreaterThan(usual.simulated.downtimeMs.p50);
     expect(slow.spurious.perDay).toBeGreaterThan(usual.spurious.perDay + 1);
     expect(slow.spurious.basis.join(' ')).toContain('Slow syncs on the leader, at 50 writes per second');
