@@ -109,7 +109,7 @@ export function remarksOn(
         text: `${s.nodes} nodes tolerate ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, the same as ${s.nodes - 1}.`,
       });
     if (hasOneRange && widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)
-      remarks.push(onFastNetwork(oneWayMs, addedMs === 0, s.persist ? medianOf(s.persist) : writeMs));
+      remarks.push(onFastNetwork(s, oneWayMs, addedMs === 0, writeMs));
   } else
     remarks.push({
       level: 'note',
@@ -120,12 +120,18 @@ export function remarksOn(
 }
 
 /** Says whether the disk or the network splits the votes. A vote request waits for one write and one message. */
-function onFastNetwork(oneWayMs: number, isLoopback: boolean, writeMs: number): Remark {
+function onFastNetwork(
+  { persist }: ClusterSettings,
+  oneWayMs: number,
+  isLoopback: boolean,
+  assumedMs: number,
+): Remark {
+  const writeMs = persist ? medianOf(persist) : assumedMs;
   if (writeMs > oneWayMs)
     return {
       level: 'note',
-      brief: 'The disk decides the split votes.',
-      text: `A vote request waits ${ms(writeMs)} for the disk and ${ms(oneWayMs)} for the network, so the disk causes most split votes.`,
+      brief: persist ? 'The disk decides the split votes.' : 'The assumed disk decides.',
+      text: `A vote request waits ${persist ? '' : 'an assumed '}${ms(writeMs)} for the disk and ${ms(oneWayMs)} for the network, so the disk causes most split votes.`,
     };
   return {
     level: 'note',

@@ -60,6 +60,11 @@ describe('advice on legal settings', () => {
     expect(noteWith(0.1)).toEqual([expect.stringContaining('latency alone causes few split votes')]);
   });
 
+  it('calls a write time assumed unless it is stated', () => {
+    const [note] = remarksOn({ ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 0.3 } }, null, 1);
+    expect(note.text).toContain('waits an assumed 1 ms for the disk');
+  });
+
   it('notes that an even cluster survives no more crashes than one node fewer', () => {
     expect(texts({ nodes: 4 })[0]).toBe('note: 4 nodes tolerate 1 crash, the same as 3.');
     expect(texts({ nodes: 2 })[0]).toBe('note: 2 nodes tolerate 0 crashes, the same as 1.');
