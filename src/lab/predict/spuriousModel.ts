@@ -7,12 +7,12 @@ import { isNone } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
-import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
+import { waitQuantile, withAppends, type ElectionRules } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { oneWay } from './heartbeatPath';
 import { holdNothing } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
-import { sharedSilences, type LinkSilences } from './linkSilences';
+import { perRules, sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY } from './stallModel';
 
@@ -91,8 +91,9 @@ export class SpuriousModel {
    * @param newTermsPerDay rate of new terms from other causes, such as restarts; Infinity gives the rate at a term's
    * start
    */
-  rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
+  rate(given: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
+    const rules = sharedWithAppends(given);
     const { network, held } = this.#amongLeaders(rules, newTermsPerDay);
     const syncs = { perDay: writesPerDay(this.#environment), duration: this.#environment.persist };
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? syncs : undefined];
@@ -201,8 +202,8 @@ export class SpuriousModel {
   #heldPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
     const { heartbeatMs, stepsDown } = rules;
     const { persist: duration, writesPerSecond: perSecond } = this.#environment;
-    if (stepsDown === null || !isBuiltIn(rules) || holdNothing({ perSecond, duration }, heartbeatMs))
-      return 0;
+    const repliesWait = isBuiltIn(rules) || rules.appends?.holdLease === true;
+    if (stepsDown === null || !repliesWait || holdNothing({ perSecond, duration }, heartbeatMs)) return 0;
     const held = eachOf(followers, ({ link }) => link.held(rules, stepsDown, perSecond, duration));
     const areOverdue = (phase?: number): number =>
       atLeast(
@@ -236,6 +237,9 @@ export class SpuriousModel {
     return Math.max(perDay, spuriousShare / meanTermDays);
   }
 }
+
+/** Returns the same object for the same rules, by which links share their results. */
+const sharedWithAppends = perRules(withAppends);
 
 /** Only the built-in nodes talk over UDP. */
 const isBuiltIn = ({ retransmits }: ElectionRules): boolean => retransmits !== true;

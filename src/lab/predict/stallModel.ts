@@ -4,7 +4,7 @@ import type { Distribution } from '../../shared/delays/distribution';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Stalls } from '../../shared/cluster/machineSettings';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
-import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
+import { waitQuantile, withAppends, type ElectionRules } from '../../shared/systems/elections';
 import { meanOfFalling } from './quadrature';
 
 /** Assumed daily rate of new terms from restarts and leadership transfers. A lower rate predicts fewer elections. */
@@ -14,7 +14,8 @@ export const NEW_TERMS_PER_DAY = 1;
 export const isGuarded = ({ preVote, refuses }: ElectionRules): boolean => preVote && refuses !== null;
 
 /** The longest pause that cannot depose a leader on a healthy network, even if it begins just before a heartbeat. */
-export function survivesPauseMs(rules: ElectionRules): number {
+export function survivesPauseMs(given: ElectionRules): number {
+  const rules = withAppends(given);
   return Math.max(0, Math.min(waitQuantile(rules.follower, 0), ownLimitMs(rules)) - rules.heartbeatMs);
 }
 

@@ -1,6 +1,12 @@
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import type { FailedTermClass } from '../../shared/results/trialRecord';
-import { waitEndsMs, waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
+import {
+  meanContactMs,
+  waitEndsMs,
+  waitQuantile,
+  type ElectionRules,
+  type Wait,
+} from '../../shared/systems/elections';
 import { seededRandom, type Random } from '../../node/random';
 import { EventQueue } from './eventQueue';
 import { FailoverDelays, type FailoverEnvironment, type FailoverMessage } from './failoverDelays';
@@ -79,7 +85,8 @@ export class Failovers {
     this.#seed = seed;
     this.#stream = seededRandom(seed);
     this.#delays = new FailoverDelays(rules, environment, this.#random);
-    this.#lastMessages = new LastMessages(rules, environment, this.#delays, this.#random);
+    const contact = { ...rules, heartbeatMs: meanContactMs(rules) };
+    this.#lastMessages = new LastMessages(contact, environment, this.#delays, this.#random);
     const { present } = this.#delays;
     this.#crashed = newServer(1, rules);
     this.#anyServer = newServer(2, rules);
@@ -362,7 +369,7 @@ export class Failovers {
     const { term, log } = leader;
     this.#sendToAll(type, leader, term, nowMs);
     const next = { type: 'interval', from: leader, to: leader, term, log, campaign: null } as const;
-    this.#queue.push(this.#delays.firesMs(leader.node, nowMs + this.#rules.heartbeatMs), next);
+    this.#queue.push(this.#delays.firesMs(leader.node, nowMs + meanContactMs(this.#rules)), next);
   }
 
   #sendToAll(type: FailoverMessage, from: Server, term: number, atMs: number): void {

@@ -8,6 +8,7 @@ import {
   UNKNOWN,
 } from '../basics/format';
 import { SYSTEMS } from '../systems';
+import { diskCanDepose } from '../systems/elections';
 import { timedFailureOf } from '../systems/system';
 import {
   DEFAULT_TIMEOUTS,
@@ -161,7 +162,7 @@ export function systemFigures(
 ): readonly AdviceFigure[] {
   const { outlook } = point;
   const observed = request.evidence?.observed;
-  const inputs = basisOf(request, setting.elections.diskStallsLeader ? ENVIRONMENT_INPUTS : STABILITY_INPUTS);
+  const inputs = basisOf(request, diskCanDepose(setting.elections) ? ENVIRONMENT_INPUTS : STABILITY_INPUTS);
   const judged = ({ name, goal }: AdviceFigure): AdviceFigure['goal'] =>
     goal && name !== 'pause'
       ? { ...goal, verdict: verdictOn(goalsInForce(request), name, outlook, verified) }

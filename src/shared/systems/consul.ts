@@ -9,6 +9,7 @@ const CONSUL: Product = {
   sources: [
     'hashicorp/consul agent/consul/config.go (DefaultRaftMultiplier 5, MaxRaftMultiplier 10)',
     'hashicorp/consul agent/config/builder.go (raft_multiplier from 1 to 10, 0 refused)',
+    'hashicorp/consul agent/agent.go (newConsulConfig: CommitTimeout keeps its default)',
     'hashicorp/consul pull request 21758 (PreVote, raft_prevote_disabled)',
     'developer.hashicorp.com/consul/docs/reference/architecture/server (production multiplier, round trips)',
   ],

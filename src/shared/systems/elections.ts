@@ -8,6 +8,8 @@ export interface ElectionRules {
   readonly heartbeatMs: number;
   /** True if each follower's heartbeats have their own phase, instead of reaching all followers simultaneously. */
   readonly heartbeatsApart?: boolean;
+  /** Set if the leader also sends AppendEntries on a timer of their own. */
+  readonly appends?: Appends | undefined;
   /** How long a follower waits without a heartbeat before it campaigns. */
   readonly follower: Wait;
   /** True if a follower picks its random election timeout once per term, not at every heartbeat. */
@@ -45,6 +47,16 @@ export interface ElectionRules {
   readonly ranked?: boolean;
   /** The waits of each server, starting with node 1, if they differ between servers. */
   readonly ofNodes?: readonly ElectionRules[];
+}
+
+/** AppendEntries that even an idle leader sends. They renew the contact as heartbeats do, but wait for log writes. */
+export interface Appends {
+  /** The shortest interval between two of them. The longest is twice as long. */
+  readonly intervalMs: number;
+  /** The leader's `stepsDown` time, less the longest interval between its messages of either kind. */
+  readonly leaseMarginMs: number;
+  /** True if heartbeats are too rare to renew the leader's lease, so that its followers' slow writes can depose it. */
+  readonly holdLease: boolean;
 }
 
 export type Wait =
@@ -124,7 +136,48 @@ export function labElections(timing: Timing): ElectionRules {
 export function leastStable(rules: ElectionRules): ElectionRules {
   const all = rules.ofNodes ?? [rules];
   const shortest = all.reduce((a, b) => (waitQuantile(b.follower, 0) < waitQuantile(a.follower, 0) ? b : a));
-  return { ...shortest, heartbeatMs: Math.max(...all.map(({ heartbeatMs }) => heartbeatMs)) };
+  return { ...shortest, ...rarestMessages(all) };
+}
+
+/** Returns the least contact that a leader with any of these rules keeps with its followers. */
+export function rarestMessages(
+  all: readonly ElectionRules[],
+): Pick<ElectionRules, 'heartbeatMs' | 'appends'> {
+  const heartbeatMs = all.reduce((longest, rules) => Math.max(longest, rules.heartbeatMs), 0);
+  const [first, ...others] = all.flatMap(({ appends }) => appends ?? []);
+  if (first === undefined) return { heartbeatMs };
+  const appends = others.reduce(
+    (a, b) => ({
+      intervalMs: Math.max(a.intervalMs, b.intervalMs),
+      leaseMarginMs: Math.min(a.leaseMarginMs, b.leaseMarginMs),
+      holdLease: a.holdLease || b.holdLease,
+    }),
+    first,
+  );
+  return { heartbeatMs, appends };
+}
+
+/** Returns the mean interval of a leader's most frequent messages, which sets how long before a crash it was heard. */
+export function meanContactMs({ heartbeatMs, appends }: ElectionRules): number {
+  return Math.min(heartbeatMs, 1.5 * (appends?.intervalMs ?? Infinity));
+}
+
+/** Returns the rules by which to judge a leader's stability: `appends` at their longest interval count as heartbeats. */
+export function withAppends(rules: ElectionRules): ElectionRules {
+  const { appends } = rules;
+  if (appends === undefined) return rules;
+  const heartbeatMs = Math.min(rules.heartbeatMs, 2 * appends.intervalMs);
+  return { ...rules, heartbeatMs, stepsDown: exactly(heartbeatMs + appends.leaseMarginMs) };
+}
+
+/** Returns the rules of a leader whose `appends` are all held up. Advice must hold for such a leader too. */
+export function heartbeatsOnly(rules: ElectionRules): ElectionRules {
+  return rules.appends === undefined ? rules : { ...rules, appends: undefined };
+}
+
+/** Whether slow log writes can depose another system's leader. */
+export function diskCanDepose({ diskStallsLeader, appends }: ElectionRules): boolean {
+  return diskStallsLeader === true || appends?.holdLease === true;
 }
 
 /**

@@ -1,4 +1,6 @@
 import {
+  appendsNote,
+  COMMIT_TIMEOUT_MS,
   HASHICORP_NOTE,
   HASHICORP_SLOW_DISK,
   HASHICORP_SOURCES,
@@ -33,6 +35,8 @@ export interface Product extends Pick<
   readonly defaultMultiplier: number;
   readonly zeroIsDefault?: boolean;
   readonly acceptsAnyMultiplier?: boolean;
+  /** True if the multiplier applies to CommitTimeout too. */
+  readonly scalesCommitTimeout?: boolean;
   readonly preVoteSince: Version;
   readonly preVoteSwitch?: string;
   /** Pattern for text that tells this product's configuration from that of similar products. */
@@ -133,6 +137,7 @@ function definitionOf(product: Product, installation: Installation): SystemDefin
           leaderLeaseTimeoutMs: multiplier * LEASE_MS,
         },
         preVote.enabled,
+        (product.scalesCommitTimeout ? multiplier : 1) * COMMIT_TIMEOUT_MS,
       ),
     nearest: ({ timeoutMs }) => ({
       multiplier: Math.min(LARGEST_MULTIPLIER, Math.max(1, Math.ceil(timeoutMs / TIMEOUT_MS))),
@@ -148,6 +153,7 @@ function definitionOf(product: Product, installation: Installation): SystemDefin
     notes: [
       `The timeout T equals ${key} in seconds. ${name} accepts nothing below one second.`,
       HASHICORP_NOTE,
+      appendsNote(product.scalesCommitTimeout ? `50–100 ms times ${key}` : '50–100 ms'),
       `${name} has PreVote since ${formatVersion(preVoteSince)}. Without it, nearly every failover of three servers loses a term, whatever the multiplier.`,
       ...(product.note === undefined ? [] : [product.note]),
     ],

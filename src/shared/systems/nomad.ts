@@ -5,7 +5,7 @@ export const NOMAD: Product = {
   id: 'nomad',
   name: 'Nomad',
   sources: [
-    'hashicorp/nomad command/agent/agent.go (convertServerConfig: raft_multiplier)',
+    'hashicorp/nomad command/agent/agent.go (convertServerConfig: raft_multiplier, which scales CommitTimeout too)',
     'hashicorp/nomad pull request 24029 (PreVote in 1.9, without a switch)',
     'hashicorp/nomad website/content/docs/install/production/requirements.mdx (latency)',
   ],
@@ -24,6 +24,7 @@ export const NOMAD: Product = {
   block: ['server'],
   defaultMultiplier: 1,
   zeroIsDefault: true,
+  scalesCommitTimeout: true,
   preVoteSince: [1, 9],
   // A `server` block identifies Nomad: in Consul, `server` is a boolean.
   sign: /\bserver"?\s*(?:[:=]\s*)?\{\s*(?:[^{}]{0,500}\W)?(?:bootstrap_expect|raft_multiplier|enabled\s*=)|\b(?:heartbeat_grace|server_join)\b/,

@@ -8,7 +8,7 @@ export const VAULT: Product = {
   id: 'vault',
   name: 'Vault',
   sources: [
-    'hashicorp/vault physical/raft/raft.go (applyConfigSettings: performance_multiplier)',
+    'hashicorp/vault physical/raft/raft.go (applyConfigSettings: performance_multiplier, which leaves CommitTimeout alone)',
     'hashicorp/vault CHANGELOG.md, pull request 27605 (PreVote in 1.18)',
     'hashicorp/web-unified-docs: Vault 1.21 configuration/storage/raft (multiplier), Vault’s validated design (latency)',
   ],

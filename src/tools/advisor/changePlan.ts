@@ -1,7 +1,6 @@
 import type { ChangeStep } from '../../shared/predict/systemAdvice';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
-import { survivesPauseMs } from '../../lab/predict/stallModel';
 import { timeoutOf, wantedFor } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
@@ -29,21 +28,22 @@ export function changePlan(
       spuriousPerHour: judge.spurious(setting.elections).perDay / HOURS_A_DAY,
     }));
   }
+  const { byHeartbeats } = judge;
   const ends = [from.elections, to.elections];
   const tolerablePerDay = Math.max(
     judge.goal.spuriousPerDay,
-    ...ends.map((rules) => TOLERANCE * judge.spurious(rules).perDay),
+    ...ends.map((rules) => TOLERANCE * byHeartbeats.spurious(rules).perDay),
   );
-  const leastPauseMs = Math.min(...ends.map(survivesPauseMs)) / TOLERANCE;
+  const leastPauseMs = Math.min(...ends.map((rules) => byHeartbeats.survivesPauseMs(rules))) / TOLERANCE;
   const ways = waysBetween(system, from, to).map((between) =>
     [from, ...between, to].filter(({ text }, i, all) => text !== all[i - 1]?.text),
   );
   const safe = ways.filter((each) => everyMix(each, keepsReadLease));
   const patient = safe.filter((each) =>
-    everyMix(each, (a, b) => survivesPauseMs(mixed(a, b)) >= leastPauseMs),
+    everyMix(each, (a, b) => byHeartbeats.survivesPauseMs(mixed(a, b)) >= leastPauseMs),
   );
   const quiet = patient.find((each) =>
-    everyMix(each, (a, b) => judge.spurious(mixed(a, b)).perDay <= tolerablePerDay),
+    everyMix(each, (a, b) => byHeartbeats.spurious(mixed(a, b)).perDay <= tolerablePerDay),
   );
   const way = quiet ?? patient[0] ?? safe.at(-1) ?? ways[1] ?? [from, to];
   return way.slice(1).map((setting, i) => ({
@@ -112,8 +112,8 @@ function waysBetween(
   return [[], [between], ...even];
 }
 
-function mixed({ heartbeatMs, stepsDown }: ElectionRules, followers: ElectionRules): ElectionRules {
-  return { ...followers, heartbeatMs, stepsDown };
+function mixed({ heartbeatMs, appends, stepsDown }: ElectionRules, followers: ElectionRules): ElectionRules {
+  return { ...followers, heartbeatMs, appends, stepsDown };
 }
 
 /** Spurious elections per day in a cluster that mixes rules `a` and `b`, with the worse choice of leader. */

@@ -17,7 +17,7 @@ import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { isWithin, type AcceptedRisk, type Instability } from '../../shared/predict/failureCase';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
-import type { ElectionRules } from '../../shared/systems/elections';
+import { heartbeatsOnly, type ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
 import { systemFailureCases, type FailureCases } from '../../lab/predict/failureCases';
 import { failoverEnvironment } from '../../lab/predict/predictedCrashes';
@@ -61,6 +61,10 @@ export class SystemJudge {
   readonly observed: ObservedRange | null;
   /** Duration of a leader pause that a setting must survive, however rare the pause is; 0 for none. */
   readonly pauseMs: number;
+  /** The judge that chooses the advice. It counts only heartbeats, as a follower's disk can hold up other messages. */
+  readonly byHeartbeats: SystemJudge;
+  /** Returns the rules by which this judge decides on stability. */
+  readonly #counted: (rules: ElectionRules) => ElectionRules;
   readonly #presentPauseMs: number;
   readonly #presentTimeoutMs: number;
   readonly #spurious: SpuriousModel;
@@ -78,7 +82,12 @@ export class SystemJudge {
    * @param present the setting in use when the user observed elections
    * @param acceptedRisk the worst failure case in which a feasible setting may be unstable
    */
-  constructor(request: AdviceRequest, present: SystemSetting, acceptedRisk: AcceptedRisk = 'nothing') {
+  constructor(
+    request: AdviceRequest,
+    present: SystemSetting,
+    acceptedRisk: AcceptedRisk = 'nothing',
+    countsAppends = present.elections.appends !== undefined,
+  ) {
     const { environment, evidence, pauseMs = 0 } = request;
     const cluster = { ...describeAdvised(request), synchronisedHeartbeat: false };
     this.request = request;
@@ -86,7 +95,9 @@ export class SystemJudge {
     this.pauseMs = pauseMs;
     this.goal = goalsInForce(request);
     this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
-    this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
+    this.byHeartbeats = countsAppends ? new SystemJudge(request, present, acceptedRisk, false) : this;
+    this.#counted = countsAppends ? (rules) => rules : heartbeatsOnly;
+    this.#presentPauseMs = Math.max(1, this.survivesPauseMs(present.elections));
     this.#presentTimeoutMs = timeoutOf(present);
     this.#spurious = new SpuriousModel(cluster);
     this.#failureCases = systemFailureCases(cluster);
@@ -105,14 +116,14 @@ export class SystemJudge {
    * @param newTermsPerDay see `SpuriousModel`
    */
   modeled(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
-    return this.#spurious.rate(rules, newTermsPerDay);
+    return this.#spurious.rate(this.#counted(rules), newTermsPerDay);
   }
 
   /** Predicts the rate of spurious elections, bounded by the observed rate if there is one. */
   spurious(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
     const modeled = this.modeled(rules, newTermsPerDay);
     if (this.observed === null) return modeled;
-    const patience = Math.max(1, survivesPauseMs(rules)) / this.#presentPauseMs;
+    const patience = Math.max(1, this.survivesPauseMs(rules)) / this.#presentPauseMs;
     return withObservation(modeled, this.observed, patience);
   }
 
@@ -123,19 +134,25 @@ export class SystemJudge {
     return this.spurious(rules, Infinity).perDay;
   }
 
+  survivesPauseMs(rules: ElectionRules): number {
+    return survivesPauseMs(this.#counted(rules));
+  }
+
   survivesPause({ elections }: SystemSetting): boolean {
-    return survivesPauseMs(elections) >= this.pauseMs;
+    return this.survivesPauseMs(elections) >= this.pauseMs;
   }
 
   instabilitiesOf({ elections }: SystemSetting): Instability[] {
-    return this.#failureCases.instabilitiesOf(elections, this.goal.spuriousPerDay);
+    return this.#failureCases.instabilitiesOf(this.#counted(elections), this.goal.spuriousPerDay);
   }
 
   /** Returns the lost site or node after which packet loss causes the most elections, if they exceed the goal. */
   lossyInstability({
     elections,
   }: SystemSetting): Extract<Instability, { spuriousPerDay: number }> | undefined {
-    return (this.#lossyFailureCases?.instabilitiesOf(elections, this.goal.spuriousPerDay) ?? [])
+    return (
+      this.#lossyFailureCases?.instabilitiesOf(this.#counted(elections), this.goal.spuriousPerDay) ?? []
+    )
       .flatMap((one) => (one.kind !== 'bad-day' && 'spuriousPerDay' in one ? one : []))
       .sort((a, b) => b.spuriousPerDay - a.spuriousPerDay)[0];
   }
@@ -156,6 +173,11 @@ export class SystemJudge {
 
   isStable(setting: SystemSetting): boolean {
     return this.isUsuallyStable(setting) && this.survivesFailureCases(setting);
+  }
+
+  /** Whether a setting is stable only as long as the leader's AppendEntries arrive besides its heartbeats. */
+  reliesOnAppends(setting: SystemSetting): boolean {
+    return this.byHeartbeats !== this && this.isStable(setting) && !this.byHeartbeats.isStable(setting);
   }
 
   heartbeatsPerSecond({ heartbeatMs }: ElectionRules): number {
@@ -235,7 +257,7 @@ export class SystemJudge {
       p99DowntimeMs: verified.p99DowntimeMs.value,
       splitVotes: verified.splitVotes.value ?? 0,
       spurious: this.spurious(elections),
-      survivesPauseMs: survivesPauseMs(elections),
+      survivesPauseMs: this.survivesPauseMs(elections),
       heartbeatsPerSecond: this.heartbeatsPerSecond(elections),
     };
     const point = {

@@ -1,5 +1,6 @@
 import {
   boundsInWords,
+  capitalised,
   count,
   duration,
   inSeries,
@@ -30,7 +31,7 @@ import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
 import { mainCause, modeledCause, SAME_SETTINGS } from './causes';
 import { namesOf } from './configuration/mixedSettings';
 import { slowDiskWarning } from './slowDisk';
-import { hasUnmodeledSlowDisk, type Finding } from './warnings';
+import { hasUnmodeledSlowDisk, relianceOnAppends, type Finding } from './warnings';
 
 type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'> & {
   /** Whether the only advice is to make the servers' settings equal. */
@@ -179,7 +180,7 @@ function changed(finding: Finding): Explained {
   const { system, present, advised, judge } = finding;
   const [from, to] = [present.point.outlook, advised.point.outlook];
   const pause = `the leader survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
-  const downtime = `the p99 downtime after a ${timedFailureOf(system)} is ${duration(to.p99DowntimeMs)}${from.p99DowntimeMs === null ? '' : ` instead of ${duration(from.p99DowntimeMs)}`}`;
+  const downtime = `the p99 downtime after a ${timedFailureOf(system)} ${changeInWords(from.p99DowntimeMs, to.p99DowntimeMs)}`;
   const problems = problemsOf(finding);
   const growth = timeoutOf(advised.setting) / timeoutOf(present.setting);
   if (growth < 1) {
@@ -200,7 +201,8 @@ function changed(finding: Finding): Explained {
     const headline = finding.mixed
       ? SAME_SETTINGS
       : `Keep the election timeout, and ${enables ? 'enable PreVote' : 'adjust the other settings'}`;
-    const why = [...problems, `With the recommended settings ${downtime}.`];
+    const gain = to.survivesPauseMs > from.survivesPauseMs ? `${pause}, and ` : '';
+    const why = [...problems, `With the recommended settings ${gain}${downtime}.`];
     return { verdict: 'adjust', headline, why, onlyEqualises: finding.mixed !== undefined };
   }
   const isSlower = (to.p99DowntimeMs ?? Infinity) > (from.p99DowntimeMs ?? Infinity);
@@ -221,6 +223,12 @@ function changed(finding: Finding): Explained {
     return { verdict: 'raise', headline: `Raise the timeouts${aim}${proviso}`, why };
   }
   return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
+}
+
+function changeInWords(fromMs: number | null, toMs: number | null): string {
+  const [from, to] = [duration(fromMs), duration(toMs)];
+  if (fromMs === null) return `is ${to}`;
+  return from === to ? `stays at ${to}` : `is ${to} instead of ${from}`;
 }
 
 /** Returns the first instability that the advice cures, if the present setting is stable on a usual day. */
@@ -263,7 +271,7 @@ function infeasible(finding: Finding): Explained {
 }
 
 /** Describes the downtime at the shortest stable timeout, or reports that no timeout is stable. */
-function limitOf({ system, present, judge }: Finding): string {
+function limitOf({ system, present, judge: { byHeartbeats: judge } }: Finding): string {
   const candidates = candidatesFor(system, present.setting, DEFAULT_SHAPE);
   const stable = candidates.slice(candidates.findLastIndex((setting) => !judge.mayAdvise(setting)) + 1);
   const shortest = stable.find((setting) => judge.screen(setting).point.outlook.p99DowntimeMs !== null);
@@ -275,7 +283,7 @@ function limitOf({ system, present, judge }: Finding): string {
   const which =
     shortest === candidates[0]
       ? `within the limits of ${system.name}`
-      : `that is stable with these inputs${lossy ? `, also ${failureCasesInWords([lossy])},` : ''}`;
+      : `that is stable with these inputs${shortest.elections.appends ? ' on heartbeats alone' : ''}${lossy ? `, also ${failureCasesInWords([lossy])},` : ''}`;
   return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 
@@ -286,7 +294,8 @@ function problemsOf(finding: Finding): readonly string[] {
   const subject = isAssumed ? 'the defaults' : 'your settings';
   if (feasible) {
     return [
-      'Your election timeout is under a second. No goal requires that, and no observation shows that it is stable.',
+      relianceOnAppends(judge, present.setting, `${capitalised(subject)} are`) ??
+        'Your election timeout is under a second. No goal requires that, and no observation shows that it is stable.',
     ];
   }
   const { spurious, p99DowntimeMs } = outlook;

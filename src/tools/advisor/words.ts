@@ -3,7 +3,7 @@ import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
-import type { ElectionRules } from '../../shared/systems/elections';
+import { diskCanDepose, type ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
 import { NEW_TERMS_PER_DAY } from '../../lab/predict/stallModel';
 import { linkAssumptions } from './linkWords';
@@ -40,11 +40,12 @@ function writeRateAssumption({ environment, evidence }: AdviceRequest, hasEffect
 export function systemAssumptions(
   request: AdviceRequest,
   system: RaftSystem,
-  { retransmits, keepsTimeout, diskStallsLeader }: ElectionRules,
+  rules: ElectionRules,
 ): readonly string[] {
+  const { retransmits, keepsTimeout } = rules;
   return [
     ...inputsOf(request),
-    `${writeRateAssumption(request, diskStallsLeader === true)} ${system.slowDisk}`,
+    `${writeRateAssumption(request, diskCanDepose(rules))} ${system.slowDisk}`,
     ...(keepsTimeout
       ? [
           `Followers pick their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} per day.`,

@@ -47,7 +47,7 @@ it('etcd’s heartbeat guideline is named only for a known round trip', () => {
 
 it('Consul’s production multiplier is named with its gain and cost, unless the advice is that multiplier', () => {
   expect(guidanceFor('consul')).toMatch(
-    /raft_multiplier 1 for production.*5000 ms, not 1000 ms.*p99 downtime of 2\d{3} ms.*pause of 350 ms instead of 1750 ms/,
+    /raft_multiplier 1 for production.*5000 ms, not 1000 ms.*p99 downtime of 2\d{3} ms.*pause of 400 ms instead of 2400 ms/,
   );
   expect(guidanceFor('consul', { observed: { perDay: 0.5 } })).toContain('would not keep the leader stable');
   expect(guidanceFor('consul', { present: 'raft_multiplier = 1' })).toBe('');

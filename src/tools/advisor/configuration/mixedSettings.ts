@@ -1,7 +1,7 @@
 import { duration, inSeries } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { canonical } from '../../../shared/basics/same';
-import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
+import { rarestMessages, waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import type { SystemSetting } from '../../../shared/systems/system';
 
 export interface Server {
@@ -42,7 +42,7 @@ export function mixedSettings(given: readonly Server[]): MixedSettings | undefin
   const own = shortest.setting.elections;
   const elections: ElectionRules = {
     ...own,
-    heartbeatMs: rules.reduce((longest, { heartbeatMs }) => Math.max(longest, heartbeatMs), 0),
+    ...rarestMessages(rules),
     preVote: rules.every(({ preVote }) => preVote),
     diskStallsLeader: rules.some(({ diskStallsLeader }) => diskStallsLeader),
   };

@@ -1,6 +1,6 @@
 import type { Election, Findings, LoggedStall } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
-import { configuredTimeoutMs } from '../../../shared/systems/elections';
+import { configuredTimeoutMs, heartbeatsOnly } from '../../../shared/systems/elections';
 import type { Configuration } from '../../advisor/configuration/readKeys';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from '../../advisor/candidates';
 import { STOPGAP_FACTOR } from '../../advisor/verdict';
@@ -48,8 +48,11 @@ export function stallElections(
   const longest = candidatesFor(system, setting, DEFAULT_SHAPE).findLast(
     (candidate) => timeoutOf(candidate) <= longestTimeoutMs,
   );
-  const currentPauseMs = survivesPauseMs((mixed?.weakest ?? setting).elections);
-  const longestPauseMs = Math.max(currentPauseMs, survivesPauseMs((longest ?? setting).elections));
+  const currentPauseMs = survivesPauseMs(heartbeatsOnly((mixed?.weakest ?? setting).elections));
+  const longestPauseMs = Math.max(
+    currentPauseMs,
+    survivesPauseMs(heartbeatsOnly((longest ?? setting).elections)),
+  );
   const isRaised = configuredTimeoutMs(setting.elections) > (loggedTimeoutMs(findings) ?? Infinity);
   const kindOf = (election: Election, stall: LoggedStall): StallElection['kind'] => {
     const hadOtherSettings = isRaised || isEarlier(election, findings);
