@@ -9,7 +9,6 @@ import {
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import {
   HEADROOM,
-  mainCauseOf,
   meets,
   type AdviceGoal,
   type AdvicePoint,
@@ -20,6 +19,7 @@ import {
   type TradeParts,
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
+import type { CauseName } from '../../shared/predict/causes';
 import { JITTER } from '../../shared/predict/caveatWords';
 import {
   failureCasesInWords,
@@ -78,6 +78,8 @@ interface Finding
   readonly shortestMinMs: number;
   readonly lacksHeadroom: boolean;
   readonly areStallsAssumed: boolean;
+  /** The causes of the current setting's spurious elections, if it has too many. */
+  readonly causes: readonly CauseName[];
   readonly badDay: BadDay;
   /** The preferred range on a bad day, if a fragile one is kept; otherwise null. */
   readonly widerOnBadDay: BadDay | null;
@@ -261,11 +263,15 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
     'and the',
   );
   const { spurious } = current.outlook;
-  const causes = {
+  const words = {
     network: 'late or lost heartbeats',
     stalls: areStallsAssumed ? 'the assumed stalls' : 'stalls',
     disk: 'replies that wait for slow writes',
   };
+  const cause =
+    finding.causes.length === 0
+      ? 'even without any delay, loss or stall'
+      : `mostly by ${inSeries(finding.causes.map((name) => words[name]))}`;
   const namesReply = deciding !== null && 'replyMs' in deciding;
   const reasons = [
     ...(current.minMs < shortestMinMs && !namesReply
@@ -277,7 +283,7 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
     ...(meets(goal, 'spuriousPerDay', current.outlook)
       ? []
       : [
-          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${causes[mainCauseOf(spurious)]})`,
+          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, ${cause})`,
         ]),
     ...(deciding === null ? [] : [whyUnstable(deciding, 'a smaller change')]),
   ];

@@ -26,6 +26,7 @@ import { FINE } from './rangeSample';
 import { RangeSearch, type Choice } from './rangeSearch';
 import { recommendationInWords, tradeOf, type JitteredChoice, type Instabilities } from './rangeWords';
 import { jitterCaveat } from './rateCaveats';
+import { causesOfElections } from './removedInputs';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, withShownFigures } from './shownFigures';
 
@@ -148,6 +149,8 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     shortestMinMs: rangeModel(cluster).shortestMinMs,
     lacksHeadroom,
     areStallsAssumed: same(cluster.stalls, ASSUMED_STALLS),
+    causes:
+      keeps || meets(question.goal, 'spuriousPerDay', current.outlook) ? [] : causesOfElections(cluster),
     jittered: keeps ? choiceWithJitter(question, current) : null,
   });
   return { ...found, ...words };

@@ -3,13 +3,13 @@ import { cached, once } from '../../shared/basics/cache';
 import { preferredNodes } from '../../shared/cluster/nodeTimeouts';
 import type { SpuriousRate } from '../../shared/predict/advice';
 import { writesPerDay, type ClusterDescription } from '../../shared/predict/description';
-import { isNone } from '../../shared/delays/distribution';
+import { isNone, NO_DELAY } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { waitQuantile, withAppends, type ElectionRules } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
-import { oneWay } from './heartbeatPath';
+import { oneWay, type Path } from './heartbeatPath';
 import { holdNothing } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
 import { perRules, sharedSilences, type LinkSilences } from './linkSilences';
@@ -30,6 +30,8 @@ interface PreVoteRound {
   readonly lengthsMs: readonly number[];
 }
 const NO_ROUND: PreVoteRound = { chance: 1, lengthsMs: [] };
+
+const NO_WRITES = oneWay(NO_DELAY, 0).arrivals;
 
 /** A follower of one leader. Followers in the same site share one object, and so each calculation. */
 interface Follower {
@@ -113,9 +115,10 @@ export class SpuriousModel {
     const nearestMs = Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs));
     const terms = this.#seats.map(({ nodes, majorityRoundTripMs, followers }) => {
       const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
-      const held = this.#heldPerDay(rules, followers);
       const silences = sum(timings.map((late) => late.chance * this.#networkPerDay(late.rules, followers)));
-      const network = this.#withFailedStarts(rules, followers, silences);
+      const network = this.#withFailedStarts(rules, followers, silences, NO_WRITES);
+      const withWrites = this.#withFailedStarts(rules, followers, silences, this.#writes());
+      const held = this.#heldPerDay(rules, followers) + Math.max(0, withWrites - network);
       const isPreferred = nodes.some((node) => preferred.includes(node));
       return { network, held, isPreferred, time: wins / (1 + (network + held) / newTermsPerDay) };
     });
@@ -222,13 +225,16 @@ export class SpuriousModel {
    * when a term starts, and none is sent before the leader's first entry is written. So a built-in leader often fails
    * that check if a round trip and a write take nearly the minimum timeout. Leaders that follow a restart count too.
    */
-  #withFailedStarts(rules: ElectionRules, followers: readonly Follower[], perDay: number): number {
+  #withFailedStarts(
+    rules: ElectionRules,
+    followers: readonly Follower[],
+    perDay: number,
+    writes: Path['arrivals'],
+  ): number {
     const { heartbeatMs, stepsDown } = rules;
     if (stepsDown === null || !isBuiltIn(rules)) return perDay;
     const patienceMs = waitQuantile(stepsDown, 0);
-    const unanswered = eachOf(followers, ({ link }) =>
-      link.unanswered(heartbeatMs, patienceMs, this.#writes()),
-    );
+    const unanswered = eachOf(followers, ({ link }) => link.unanswered(heartbeatMs, patienceMs, writes));
     const fails = atLeast(this.#tooMany, unanswered);
     if (fails === 0) return perDay;
     const endsPerDay = perDay + NEW_TERMS_PER_DAY;

@@ -143,13 +143,6 @@ export interface SpuriousRate {
   readonly unexplained?: number;
 }
 
-/** Returns the modelled cause of most spurious elections. */
-export function mainCauseOf(rate: SpuriousRate): 'disk' | 'network' | 'stalls' {
-  return (['disk', 'network', 'stalls'] as const).reduce((most, name) =>
-    rate[name] > rate[most] ? name : most,
-  );
-}
-
 export interface FailoverFigures {
   readonly p50DowntimeMs: number | null;
   readonly p99DowntimeMs: number | null;

@@ -1,11 +1,11 @@
 import { inSeries } from '../../shared/basics/format';
-import { mainCauseOf } from '../../shared/predict/advice';
+import type { CauseName } from '../../shared/predict/causes';
 import type { EnvironmentInput } from '../../shared/predict/evidence';
 import { areAssumed, inputsFrom, type Inputs } from '../../shared/predict/inputSources';
 import type { Verdict } from '../../shared/predict/systemAdvice';
 import type { Finding } from './warnings';
 
-/** This file names the cause of spurious elections. A cause is a finding only if its input was measured or entered. */
+/** This file words the causes of spurious elections. A cause is a finding only if its input was measured or entered. */
 
 export interface Cause {
   readonly verdict: Verdict;
@@ -33,6 +33,12 @@ const UNEXPLAINED: Cause = {
     'The inputs do not explain most of these elections. Measure disk syncs and stalls, and rule out restarts, which no timeout prevents.',
 };
 
+const TIMING: Cause = {
+  verdict: 'relax-goals',
+  headline: 'Relax a goal',
+  remedy: 'The settings themselves cause these elections, even without any delay, loss or stall.',
+};
+
 const MODELED = {
   disk: {
     what: 'slow disk syncs',
@@ -51,50 +57,62 @@ const MODELED = {
       'Measure how long and how often your servers pause, and enter that (--stall and --stalls-per-day, or Environment in the window).',
   },
 } as const;
-type Modeled = keyof typeof MODELED;
 
 /** Returns the inputs that show a cause to exist, and those that only set how often it strikes. */
-function inputsOf(name: Modeled, request: Inputs): Record<'shown' | 'rate', EnvironmentInput[]> {
+function inputsOf(name: CauseName, request: Inputs): Record<'shown' | 'rate', EnvironmentInput[]> {
   if (name === 'disk') return { shown: ['persist'], rate: ['writeRate'] };
   if (name === 'stalls') return { shown: ['stalls'], rate: ['stallRate'] };
   if (request.environment.loss === 0) return { shown: ['latency'], rate: [] };
   return { shown: areAssumed(request, 'loss') ? ['latency', 'loss'] : ['loss'], rate: [] };
 }
 
-export function modeledCause(name: Modeled, request: Inputs): Cause {
-  const { shown, rate } = inputsOf(name, request);
-  const assumed = inputsFrom('assumed', request, [...shown, ...rate]);
+/** @param names the inputs without which the elections mostly vanish, the most important first */
+export function modeledCause(names: readonly CauseName[], request: Inputs): Cause {
+  const [first] = names;
+  if (first === undefined) return TIMING;
+  const inputs = names
+    .map((name) => inputsOf(name, request))
+    .flatMap(({ shown, rate }) => [...shown, ...rate]);
+  const assumed = inputsFrom('assumed', request, inputs);
   const assumption = `the assumed ${inSeries(assumed)}`;
-  if (!areAssumed(request, ...shown))
-    return foundCause(name, request, assumed.length > 0 ? `, given ${assumption}` : '');
+  const found = names.find((name) => !areAssumed(request, ...inputsOf(name, request).shown));
+  if (found !== undefined) {
+    const others = names.filter((name) => name !== found);
+    return foundCause([found, ...others], request, assumed.length > 0 ? `, given ${assumption}` : '');
+  }
   return {
     verdict: 'find-cause',
-    headline: `Measure the ${name} first`,
-    remedy: `The model’s elections come mostly from ${assumption}, and yours may differ. ${MODELED[name].measure}`,
+    headline: `Measure the ${first} first`,
+    remedy: `The model’s elections come mostly from ${assumption}, and yours may differ. ${MODELED[first].measure}`,
     assumption,
   };
 }
 
-function foundCause(modeled: Modeled, { evidence }: Inputs, proviso = ''): Cause {
-  const name = modeled === 'stalls' && evidence?.stallsAreSyncs === true ? 'disk' : modeled;
-  const { what, fix } = MODELED[name];
+function foundCause(names: readonly [CauseName, ...CauseName[]], { evidence }: Inputs, proviso = ''): Cause {
+  const asSeen = (name: CauseName): CauseName =>
+    name === 'stalls' && evidence?.stallsAreSyncs === true ? 'disk' : name;
+  const first = asSeen(names[0]);
+  const all = [...new Set(names.map((name) => MODELED[asSeen(name)].what))];
   return {
-    verdict: `fix-${name}`,
-    headline: `Fix the ${name} first`,
-    remedy: `The main cause is ${what}${proviso}. ${fix}`,
+    verdict: `fix-${first}`,
+    headline: `Fix the ${first} first`,
+    remedy: `The main ${all.length > 1 ? 'causes are' : 'cause is'} ${inSeries(all)}${proviso}. ${MODELED[first].fix}`,
   };
 }
 
 /** Returns the main reason why the present setting is unstable. */
 export function mainCause({ present, judge, mixed }: Finding): Cause {
-  const rate = present.point.outlook.spurious;
-  const stallToSurvive = foundCause('stalls', judge.request);
-  if (rate.perDay <= judge.goal.spuriousPerDay)
-    return judge.survivesPause(present.setting) ? foundCause('network', judge.request) : stallToSurvive;
+  const { setting, point } = present;
+  const rate = point.outlook.spurious;
+  const stallToSurvive = foundCause(['stalls'], judge.request);
+  if (rate.perDay <= judge.goal.spuriousPerDay) {
+    if (!judge.survivesPause(setting)) return stallToSurvive;
+    return modeledCause(judge.causesOfInstability(setting), judge.request);
+  }
   if (mixed && judge.isStable(mixed.shortest)) return MIX;
   if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return UNEXPLAINED;
-  const cause = modeledCause(mainCauseOf(rate), judge.request);
-  return cause.assumption === undefined || judge.survivesPause(present.setting)
+  const cause = modeledCause(judge.causesOfElections(setting), judge.request);
+  return cause.assumption === undefined || judge.survivesPause(setting)
     ? cause
     : { ...stallToSurvive, remedy: cause.remedy };
 }

@@ -4,7 +4,6 @@ import { siteLossWarning } from '../../shared/delays/siteLoss';
 import {
   FAILOVER_GOALS,
   goalsInForce,
-  mainCauseOf,
   timingAt,
   withTimeouts,
   type Advice,
@@ -12,12 +11,13 @@ import {
   type AdviceRequest,
   type Alternative,
 } from '../../shared/predict/advice';
-import { adviceQuestion } from '../../shared/predict/adviceEnvironment';
+import { adviceQuestion, describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { chooseRange, recommendRange } from '../../lab/predict/recommendRange';
+import { causesOfElections } from '../../lab/predict/removedInputs';
 import { withShownFigures } from '../../lab/predict/shownFigures';
 import { modeledCause } from './causes';
 import { binding, otherGoals } from './goals';
@@ -82,7 +82,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
 /** Returns a remark if the current timeouts are unstable because of an input that nobody gave. */
 function assumedCause(request: AdviceRequest, { outlook: { spurious } }: AdvicePoint): string[] {
   if (spurious.perDay <= request.goal.spuriousPerDay) return [];
-  const { assumption, remedy } = modeledCause(mainCauseOf(spurious), request);
+  const { assumption, remedy } = modeledCause(causesOfElections(describeAdvised(request)), request);
   return assumption === undefined ? [] : [remedy];
 }
 

@@ -14,6 +14,7 @@ import {
   type Verification,
 } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
+import type { CauseName } from '../../shared/predict/causes';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { isWithin, type AcceptedRisk, type Instability } from '../../shared/predict/failureCase';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
@@ -21,6 +22,7 @@ import { heartbeatsOnly, type ElectionRules } from '../../shared/systems/electio
 import type { SystemSetting } from '../../shared/systems/system';
 import { systemFailureCases, type FailureCases } from '../../lab/predict/failureCases';
 import { failoverEnvironment } from '../../lab/predict/predictedCrashes';
+import { causesOf, causesOfElections } from '../../lab/predict/removedInputs';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/simulateFailovers';
 import { SpuriousModel } from '../../lab/predict/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
@@ -144,6 +146,20 @@ export class SystemJudge {
 
   instabilitiesOf({ elections }: SystemSetting): Instability[] {
     return this.#failureCases.instabilitiesOf(this.#counted(elections), this.goal.spuriousPerDay);
+  }
+
+  causesOfElections({ elections }: SystemSetting): readonly CauseName[] {
+    return causesOfElections(this.cluster, this.#counted(elections));
+  }
+
+  /** Returns the inputs without which a setting would survive its failure cases. Empty if it does. */
+  causesOfInstability(setting: SystemSetting): readonly CauseName[] {
+    if (this.instabilitiesOf(setting).length === 0) return [];
+    const rules = this.#counted(setting.elections);
+    return causesOf(
+      this.cluster,
+      (varied) => systemFailureCases(varied).instabilitiesOf(rules, this.goal.spuriousPerDay).length,
+    );
   }
 
   /** Returns the lost site or node after which packet loss causes the most elections, if they exceed the goal. */

@@ -127,7 +127,7 @@ function undecided({ judge, advised }: Finding, subject: string): readonly strin
 function kept(finding: Finding): Explained {
   const { judge, present } = finding;
   if (hasUnmodeledSlowDisk(finding) && (judge.observed?.most ?? Infinity) > judge.goal.spuriousPerDay) {
-    const { verdict, headline } = modeledCause('disk', judge.request);
+    const { verdict, headline } = modeledCause(['disk'], judge.request);
     return {
       verdict,
       headline,
@@ -214,6 +214,7 @@ function changed(finding: Finding): Explained {
   const { verdict, headline, assumption } = mainCause(finding);
   if (
     judge.isStable(present.setting) ||
+    verdict === 'relax-goals' ||
     timeoutOf(advised.setting) <= STOPGAP_FACTOR * timeoutOf(system.installed)
   ) {
     const proviso =

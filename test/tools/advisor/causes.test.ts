@@ -1,6 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
 import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
+import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { delay, requestFor, type Given } from './requests';
 
@@ -46,4 +47,34 @@ it.each<[Given, string, string]>([
   expect(systemAdvice(requestFor('etcd', given)).warnings.join()).toContain(
     `${what} are a common cause of elections. Their length was ${source}, not measured`,
   );
+});
+
+const ownAdvice = (given: Given, current?) =>
+  computeAdvice({ ...requestFor('etcd', given), system: undefined, current }).why.join(' ');
+
+it('writes of 600 ms are not blamed on an assumed latency of 0.5 ms', () => {
+  const why = ownAdvice({ persist: delay('600') });
+  expect(why).toContain('mostly by replies that wait for slow writes');
+  expect(why).not.toMatch(/latency|network|late or lost/);
+});
+
+it('a heartbeat that outlasts the timeout is blamed on no input', () => {
+  const why = ownAdvice({}, { minMs: 150, maxMs: 300, heartbeatMs: 400 });
+  expect(why).toContain('even without any delay, loss or stall');
+  expect(why).not.toMatch(/mostly|Measure/);
+});
+
+it.each<[Given, RegExp]>([
+  [{ persist: delay('3000') }, /^Fix the disk first/],
+  [{ latency: delay('1200') }, /^Fix the network first/],
+])('replies that are too late on a bad day name what delays them: %j', (given, headline) => {
+  const long = 'HeartbeatTimeout: 10s\nElectionTimeout: 10s\nLeaderLeaseTimeout: 5s';
+  expect(systemAdvice(requestFor('hashicorp-raft', { present: long, ...given })).headline).toMatch(headline);
+});
+
+it('a lease that is shorter than any interval between messages is blamed on no input', () => {
+  const present = 'HeartbeatTimeout: 10s\nElectionTimeout: 10s\nCommitTimeout: 2s';
+  const why = systemAdvice(requestFor('hashicorp-raft', { present })).why.join(' ');
+  expect(why).toContain('The settings themselves cause these elections');
+  expect(why).not.toContain('Measure the network');
 });

@@ -4,13 +4,22 @@ import { NO_FAULTS, predictedExperimentOf, type Setup } from '../../../shared/po
 import { anyLossInWords, assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
+import { CAUSES, mainCauses } from '../../../shared/predict/causes';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/results/rangeRule';
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { hasHeadlineRate, tooFewInWords } from '../../../shared/results/headlineRate';
 import { unfinishedInWords, type RunSummary } from '../../../shared/results/runStatistics';
 import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
-import { asSentence, count, duration, plural, predictedPerDay } from '../../basics/format';
+import {
+  asSentence,
+  capitalised,
+  count,
+  duration,
+  inSeries,
+  plural,
+  predictedPerDay,
+} from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
@@ -80,16 +89,19 @@ export function interruptionRemark(summary: RunSummary): Remark | null {
   return unfinished === null ? null : { level: 'note', brief, text: unfinished };
 }
 
+const DEPOSING = { network: 'late or lost heartbeats', disk: 'slow disk writes', stalls: 'stalls' };
+
 function deposedInWords(spurious: ExpectedSpurious | null, areStallsStated: boolean): string | null {
   const rate = spurious?.rate;
   if (!rate || rate.perDay <= DEFAULT_THRESHOLDS.perDay) return null;
   const perDay = predictedPerDay(rate.perDay);
-  const blame = (cause: string): string => `${cause} are predicted to depose healthy leaders (${perDay}).`;
-  if (rate.network > rate.stalls + rate.disk) return blame('Late or lost heartbeats');
-  if (rate.disk > rate.stalls) return blame('Slow disk writes');
-  return areStallsStated
-    ? blame('Stalls')
-    : `Healthy leaders are predicted to be deposed on this machine (${perDay}). The verdict leaves out the machine’s own delays.`;
+  const causes = mainCauses(
+    (removed) => removed.reduce((left, name) => left - rate[name], rate.perDay),
+    CAUSES.toSorted((a, b) => rate[b] - rate[a]),
+  );
+  return causes[0] === 'stalls' && !areStallsStated
+    ? `Healthy leaders are predicted to be deposed on this machine (${perDay}). The verdict leaves out the machine’s own delays.`
+    : `${capitalised(inSeries(causes.map((name) => DEPOSING[name])))} are predicted to depose healthy leaders (${perDay}).`;
 }
 
 /** Returns warnings about conditions that make the displayed results misleading, each with a remedy. */
