@@ -24,13 +24,19 @@ import {
   type Recommendation,
   type Verification,
 } from '../predict/advice';
-import { adviceFigures, settingInWords, systemFigures, type AdviceFigure } from '../predict/adviceFigures';
+import {
+  adviceFigures,
+  settingInWords,
+  spuriousWithSource,
+  systemFigures,
+  type AdviceFigure,
+} from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
 import { nodesInWords, type Inputs } from '../predict/inputSources';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { caveatsInWords } from '../predict/caveatWords';
 import { isSameSetting } from '../predict/sameSetting';
-import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
+import type { JudgedSetting, SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {
   blocksOf,
@@ -224,27 +230,29 @@ export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>):
 }
 
 /**
- * Builds the blocks for a system's verdict, reasons and warnings. The loss of a majority, and what the advice
- * gives up, come before the verdict.
+ * Builds the blocks for a system's verdict, the text to paste, and then the reasons and warnings. The loss of a
+ * majority, and what the advice gives up, come before the verdict.
  *
  * @param subtitle the blocks that follow the headline
  */
-export function verdictBlocks(
-  { request, description, verdict, headline, why, guidance, givenUp, warnings, advised }: SystemAdvice,
-  subtitle: readonly Block[] = [],
-): Block[] {
+export function verdictBlocks(advice: SystemAdvice, subtitle: readonly Block[] = []): Block[] {
+  const { request, description, verdict, headline, why, guidance, givenUp, warnings, advised } = advice;
   const first = [siteLossWarning(request.environment), givenUp].filter((warning) => warning !== null);
   const tone = verdict === 'keep' ? 'good' : advised.point.feasible ? 'warn' : 'bad';
-  return blocksOf(
-    text(first, 'warn'),
-    lead({ text: `${description.name}: ${headline}.`, tone }),
-    subtitle,
+  const rollout = changeSection(advice);
+  const reasons = blocksOf(
     text(why),
     text(guidance),
     text(
       warnings.filter((warning) => !first.includes(warning)).map((warning) => `Note: ${warning}`),
       'warn',
     ),
+  );
+  return blocksOf(
+    text(first, 'warn'),
+    lead({ text: `${description.name}: ${headline}.`, tone }),
+    subtitle,
+    rollout === null ? reasons : [rollout, section('Reasons', reasons)],
   );
 }
 
@@ -283,9 +291,12 @@ export function rolloutSection(
   );
 }
 
-export function changeSection({ description: { place, rollout }, change }: SystemAdvice): Block | null {
-  if (change.length === 0) return null;
-  const risk = `Spurious elections during the rollout: ${spuriousWhileChanging(change)}.`;
+function changeSection({ request, description: { place, rollout }, change }: SystemAdvice): Block | null {
+  const [worst] = change.map(({ spurious }) => spurious).sort((a, b) => b.perDay - a.perDay);
+  if (worst === undefined) return null;
+  const observed = request.evidence?.observed;
+  const rate = observed ? spuriousWithSource(worst, observed) : predictedPerDay(worst.perDay);
+  const risk = `Spurious elections during the rollout: ${observed?.perDay === worst.perDay ? 'up to the ' : ''}${rate}.`;
   return rolloutSection(
     place,
     change.map(({ setting }) => setting.text),

@@ -141,6 +141,8 @@ export interface SpuriousRate {
   readonly disk: number;
   /** Observed elections per day that the modelled causes do not explain. */
   readonly unexplained?: number;
+  /** Set if the model's rate is higher, and `perDay` is the most that the observed elections allow. */
+  readonly isBound?: true;
 }
 
 export interface FailoverFigures {

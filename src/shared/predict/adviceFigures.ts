@@ -20,6 +20,7 @@ import {
   type AdvicePoint,
   type AdviceRequest,
   type GoalName,
+  type SpuriousRate,
   type GoalVerdict,
   type Timeouts,
 } from './advice';
@@ -179,10 +180,27 @@ export function systemFigures(
     if (setting.text === present.setting.text && outlook.spurious.perDay === observed?.perDay) {
       return { ...figure, value: perDay(observed.perDay), basis: `observed${periodOf(observed)}` };
     }
+    if (observed && outlook.spurious.isBound) {
+      const basis = observed.forMs === undefined ? 'the observed rate' : boundOf(observed);
+      return { ...figure, value: `up to ${perDay(outlook.spurious.perDay)}`, basis };
+    }
     const isExtrapolated = (outlook.spurious.unexplained ?? 0) > 0;
     const assumed = areAssumed(request, 'stalls') ? 'stall length' : 'fall with the timeout';
     return { ...figure, basis: isExtrapolated ? `observed elections; assumed ${assumed}` : inputs };
   });
+}
+
+/** Formats a system's rate of spurious elections with its source: the user's observation, or the model. */
+export function spuriousWithSource(rate: SpuriousRate, observed?: Observation): string {
+  if (observed?.perDay === rate.perDay) return `${perDay(rate.perDay)} observed${periodOf(observed)}`;
+  if (observed && rate.isBound) return `up to ${perDay(rate.perDay)}, ${boundOf(observed)}`;
+  const source =
+    (rate.unexplained ?? 0) > 0 ? ', extrapolated from the observed rate' : ' according to the model';
+  return predictedPerDay(rate.perDay) + source;
+}
+
+function boundOf(observed: Observation): string {
+  return `the 95% upper bound of the ${perDay(observed.perDay)} observed${periodOf(observed)}`;
 }
 
 /** Formats an observation's period as " over 10 min", or returns '' if the period is unknown. */

@@ -1,4 +1,3 @@
-import { predictedPerDay } from '../basics/format';
 import type { SystemId } from '../systems';
 import type { RaftSystem, SystemSetting } from '../systems/system';
 import {
@@ -9,6 +8,7 @@ import {
   type GoalName,
   type GoalVerdict,
   type Outlook,
+  type SpuriousRate,
   type Verification,
 } from './advice';
 
@@ -49,8 +49,8 @@ export function verdictOn(
 /** One step of a rollout: a setting that is applied to all servers, one server at a time. */
 export interface ChangeStep {
   readonly setting: SystemSetting;
-  /** Spurious elections per hour while some servers have this setting and others the previous one. */
-  readonly spuriousPerHour: number;
+  /** Spurious elections while some servers have this setting and others the previous one. */
+  readonly spurious: SpuriousRate;
 }
 
 export interface SystemAdvice extends AdviceBase {
@@ -74,9 +74,4 @@ export interface SystemAdvice extends AdviceBase {
   readonly check: Verification;
   /** The rollout steps to the advised setting. Empty if the current setting is kept or no setting meets the goals. */
   readonly change: readonly ChangeStep[];
-}
-
-/** Formats the daily rate of spurious elections during the worst step of a rollout. */
-export function spuriousWhileChanging(change: readonly ChangeStep[]): string {
-  return predictedPerDay(24 * Math.max(...change.map(({ spuriousPerHour }) => spuriousPerHour)));
 }

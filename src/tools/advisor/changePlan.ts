@@ -1,10 +1,10 @@
+import type { SpuriousRate } from '../../shared/predict/advice';
 import type { ChangeStep } from '../../shared/predict/systemAdvice';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
 import { timeoutOf, wantedFor } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
-const HOURS_A_DAY = 24;
 /** Maximum number of steps in a gradual configuration change. */
 const MOST_STEPS = 8;
 /** Factor by which a cluster with mixed old and new settings may be less stable than with either alone. */
@@ -25,7 +25,7 @@ export function changePlan(
   if (system.maxGrowth !== undefined) {
     return growingSteps(system, from, to, system.maxGrowth).map((setting) => ({
       setting,
-      spuriousPerHour: judge.spurious(setting.elections).perDay / HOURS_A_DAY,
+      spurious: judge.spurious(setting.elections),
     }));
   }
   const { byHeartbeats } = judge;
@@ -48,7 +48,7 @@ export function changePlan(
   const way = quiet ?? patient[0] ?? safe.at(-1) ?? ways[1] ?? [from, to];
   return way.slice(1).map((setting, i) => ({
     setting,
-    spuriousPerHour: mixedPerDay((way[i] ?? from).elections, setting.elections, judge) / HOURS_A_DAY,
+    spurious: mixedRate((way[i] ?? from).elections, setting.elections, judge),
   }));
 }
 
@@ -116,9 +116,10 @@ function mixed({ heartbeatMs, appends, stepsDown }: ElectionRules, followers: El
   return { ...followers, heartbeatMs, appends, stepsDown };
 }
 
-/** Spurious elections per day in a cluster that mixes rules `a` and `b`, with the worse choice of leader. */
-function mixedPerDay(a: ElectionRules, b: ElectionRules, judge: SystemJudge): number {
-  return Math.max(judge.spurious(mixed(a, b)).perDay, judge.spurious(mixed(b, a)).perDay);
+/** Spurious elections in a cluster that mixes rules `a` and `b`, with the worse choice of leader. */
+function mixedRate(a: ElectionRules, b: ElectionRules, judge: SystemJudge): SpuriousRate {
+  const [first, second] = [judge.spurious(mixed(a, b)), judge.spurious(mixed(b, a))];
+  return second.perDay > first.perDay ? second : first;
 }
 
 /** Whether the leader's read lease expires before any follower can start an election. */

@@ -36,7 +36,13 @@ export function withObservation(
   if (patience >= 1 && modeled.perDay > most) {
     const scale = most / modeled.perDay;
     const { network, stalls, disk } = modeled;
-    return { perDay: most, network: scale * network, stalls: scale * stalls, disk: scale * disk };
+    return {
+      perDay: most,
+      network: scale * network,
+      stalls: scale * stalls,
+      disk: scale * disk,
+      isBound: true,
+    };
   }
   const perDay = least * RARER_PER_TIMEOUT ** (1 - patience);
   return perDay > modeled.perDay ? { ...modeled, perDay, unexplained: perDay - modeled.perDay } : modeled;

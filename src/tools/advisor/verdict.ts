@@ -7,7 +7,6 @@ import {
   interval,
   percent,
   perDay,
-  predictedPerDay,
   threeDigits,
 } from '../../shared/basics/format';
 import {
@@ -17,7 +16,7 @@ import {
   type GoalName,
   type Verification,
 } from '../../shared/predict/advice';
-import { goalInWords, NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
+import { goalInWords, NO_LOST_HEARTBEAT, spuriousWithSource } from '../../shared/predict/adviceFigures';
 import {
   curedInstabilities,
   failureCasesInWords,
@@ -182,6 +181,7 @@ function changed(finding: Finding): Explained {
   const pause = `the leader survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
   const downtime = `the p99 downtime after a ${timedFailureOf(system)} ${changeInWords(from.p99DowntimeMs, to.p99DowntimeMs)}`;
   const problems = problemsOf(finding);
+  const values = advised.setting.inShort;
   const growth = timeoutOf(advised.setting) / timeoutOf(present.setting);
   if (growth < 1) {
     const why = [
@@ -192,7 +192,7 @@ function changed(finding: Finding): Explained {
     const when = system.noticesCrash ? ` after a ${timedFailureOf(system)}` : '';
     return {
       verdict: 'lower',
-      headline: `You can lower the timeouts to meet your downtime goal${when}`,
+      headline: `You can lower the timeouts to meet your downtime goal${when}: ${values}`,
       why,
     };
   }
@@ -203,7 +203,12 @@ function changed(finding: Finding): Explained {
       : `Keep the election timeout, and ${enables ? 'enable PreVote' : 'adjust the other settings'}`;
     const gain = to.survivesPauseMs > from.survivesPauseMs ? `${pause}, and ` : '';
     const why = [...problems, `With the recommended settings ${gain}${downtime}.`];
-    return { verdict: 'adjust', headline, why, onlyEqualises: finding.mixed !== undefined };
+    return {
+      verdict: 'adjust',
+      headline: `${headline}: ${values}`,
+      why,
+      onlyEqualises: finding.mixed !== undefined,
+    };
   }
   const isSlower = (to.p99DowntimeMs ?? Infinity) > (from.p99DowntimeMs ?? Infinity);
   const why = [
@@ -221,9 +226,9 @@ function changed(finding: Finding): Explained {
       assumption === undefined || hasOtherReason(finding) ? '' : `, if your cluster has ${assumption}`;
     const cured = onlyInstability(finding);
     const aim = cured === undefined ? '' : `, to keep a stable leader even ${failureCasesInWords([cured])}`;
-    return { verdict: 'raise', headline: `Raise the timeouts${aim}${proviso}`, why };
+    return { verdict: 'raise', headline: `Raise the timeouts to ${values}${aim}${proviso}`, why };
   }
-  return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
+  return { verdict, headline: `${headline}, and raise the timeouts until then: ${values}`, why };
 }
 
 function changeInWords(fromMs: number | null, toMs: number | null): string {
@@ -300,11 +305,7 @@ function problemsOf(finding: Finding): readonly string[] {
     ];
   }
   const { spurious, p99DowntimeMs } = outlook;
-  const observed = request.evidence?.observed;
-  const rate =
-    observed?.perDay === spurious.perDay
-      ? `${perDay(spurious.perDay)} observed${periodOf(observed)}`
-      : `${predictedPerDay(spurious.perDay)} according to the model`;
+  const rate = spuriousWithSource(spurious, request.evidence?.observed);
   const missed = judge.goalsWith('fails', present);
   const others = missed.filter((name) => name !== 'spuriousPerDay' && goal[name] !== Infinity);
   const instability = onlyInstability(finding);

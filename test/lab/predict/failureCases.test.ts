@@ -166,7 +166,7 @@ describe('another system', () => {
 
   it('is told to raise timeouts that fail without a site, although it has no elections today', async () => {
     expect(await advice('--elections-per-day 0')).toMatch(
-      /Raise the timeouts, to keep a stable leader even without london/,
+      /Raise the timeouts to [^.]*, to keep a stable leader even without london/,
     );
   });
 

@@ -30,7 +30,7 @@ afterAll(() => {
 it('advise gives the same verdict for a lossy file per pair as under --latency', async () => {
   const whole = await raftLab('advise --for etcd --nodes 3 --latency', file('lossy'));
   const { out } = await raftLab('advise --for etcd --places', pairs('lossy'));
-  expect(out).toContain('etcd: Raise the timeouts.');
+  expect(out).toContain('etcd: Raise the timeouts to election-timeout');
   expect(out).toContain('measured latency and loss; assumed disk');
   expect(out).toContain(/^Recommended.*/m.exec(whole.out)![0]);
 });

@@ -263,7 +263,7 @@ it('the advisor copies only the first step of a rollout, and nothing for earlier
   await chooseEtcd();
   await enter('Stall to survive', '15000');
   await click(open.button(/^Copy step 1 of \d/));
-  expect(writeText.mock.calls).toEqual([[texts('[aria-label="Rollout"] pre')[0]]]);
+  expect(writeText.mock.calls).toEqual([[texts('[aria-label="Verdict"] pre')[0]]]);
   await type(open.field('Stall to survive'), '100');
   await click(open.button(/^Copied step 1/));
   expect(writeText).toHaveBeenCalledTimes(1);

@@ -234,7 +234,7 @@ it('Live compares short etcd timeouts with those of the advisor', async () => {
     heartbeatMs: 30,
   });
   expect(card()).toMatch(
-    /Raise the timeouts The advisor’s verdict for etcd \(election-timeout 1000 ms.*300–570 ms, heartbeat 30 ms unproven current/,
+    /Raise the timeouts to election-timeout 1000 ms.* The advisor’s verdict for etcd\..*300–570 ms, heartbeat 30 ms unproven current/,
   );
   await press('u');
   expect(rival().minMs).toBe(1000);

@@ -26,11 +26,12 @@ it('the same stalls are a finding if they were entered, and something to measure
 });
 
 it.each<[Given, string]>([
-  [{}, 'Raise the timeouts, if your cluster has the assumed stall length and stall rate'],
-  [{ stall }, 'Raise the timeouts'],
-  [{ observed: { perDay: 4 } }, 'Raise the timeouts'],
-])('a raise is conditional only if assumptions alone call for it: %j', (given, headline) => {
-  expect(withShortTimeouts(given).headline).toBe(headline);
+  [{}, ', if your cluster has the assumed stall length and stall rate'],
+  [{ stall }, ''],
+  [{ observed: { perDay: 4 } }, ''],
+])('a raise is conditional only if assumptions alone call for it: %j', (given, condition) => {
+  const { headline, advised } = withShortTimeouts(given);
+  expect(headline).toBe(`Raise the timeouts to ${advised.setting.inShort}${condition}`);
 });
 
 it('an assumed disk is not called slow', () => {

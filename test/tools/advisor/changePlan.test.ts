@@ -33,7 +33,7 @@ describe('the rollout plan for a configuration change', () => {
   ])('has an intermediate step if one side’s heartbeat exceeds the other’s timeout: %s', (from, to) => {
     const steps = planFor('etcd', from, to);
     expect(steps.length).toBeGreaterThan(1);
-    for (const { spuriousPerHour } of steps) expect(spuriousPerHour).toBeLessThan(1 / 24);
+    for (const { spurious } of steps) expect(spurious.perDay).toBeLessThan(1);
     const settings = [settingOf('etcd', from), ...steps.map(({ setting }) => setting)];
     for (const [i, { elections }] of settings.slice(1).entries()) {
       const before = settings[i]!.elections;
@@ -66,6 +66,6 @@ describe('the rollout plan for a configuration change', () => {
         .join('\n');
     const steps = planFor('hashicorp-raft', keys(10_000), keys(400));
     expect(steps.length).toBeGreaterThan(1);
-    for (const { spuriousPerHour } of steps) expect(spuriousPerHour).toBeLessThan(1 / 24);
+    for (const { spurious } of steps) expect(spurious.perDay).toBeLessThan(1);
   });
 });

@@ -111,6 +111,26 @@ describe('advise', () => {
     );
   });
 
+  it('leads with the values to set, and gives the text to paste before the reasons', async () => {
+    const { out } = await raftLab('advise --for etcd --nodes 3 --elections-per-day 12');
+    expect(out).toMatch(
+      /^\s*etcd: Raise the timeouts to election-timeout 3000 ms, heartbeat-interval 300 ms\./,
+    );
+    expect(out).toMatch(/--election-timeout=3000.*Reasons.*12 per day observed/s);
+  });
+
+  it('calls only the model’s rate the model’s, if an observation bounds it', async () => {
+    const { out } = await raftLab(
+      'advise --for etcd --nodes 3 --persist 3+0.01%:2000 --elections-per-day 4 --observed-for 10d',
+    );
+    const bound = 'the 95% upper bound of the 4 per day observed over 10 days';
+    expect(out).toContain(`with the defaults: up to 5.4 per day, ${bound}.`);
+    expect(out).toContain(`during the rollout: up to 5.4 per day, ${bound}.`);
+    expect(out).toMatch(/Spurious elections +up to 5.4 per day .*upper bound/);
+    expect(out).toMatch(/The model predicts more elections \(\d\d per day\)/);
+    expect(out).not.toContain('according to the model');
+  });
+
   it('exits with 1 and gives no rollout where the system cannot meet the goals', async () => {
     useSmallSamples();
     const { code, out } = await raftLab('advise --for consul --goal-p99 500');

@@ -282,7 +282,10 @@ describe('advice for servers that differ', () => {
     const { headline, present, change } = adviceWith('--election-timeout=10000', {
       goal: { p99DowntimeMs: 3000 },
     });
-    expect([headline, present.point.feasible]).toEqual(['Give every server the same settings', false]);
+    expect([headline, present.point.feasible]).toEqual([
+      'Give every server the same settings: election-timeout 1000 ms, heartbeat-interval 100 ms',
+      false,
+    ]);
     expect(change.map(({ setting }) => timeoutOf(setting))).toEqual([1000]);
   });
 

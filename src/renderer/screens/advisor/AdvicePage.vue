@@ -33,7 +33,7 @@ const hasTimeouts = computed(
       <header>
         <BlockList :blocks="verdict.slice(leadAt, leadAt + 1)" /><AdviceActions :advice="advice" />
       </header>
-      <BlockList :blocks="verdict.slice(leadAt + 1)" />
+      <BlockList :blocks="verdict.slice(leadAt + 1)" :stale="advisor.stale" />
     </section>
     <template v-if="hasTimeouts">
       <TradeOffChart

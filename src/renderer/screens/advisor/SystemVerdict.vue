@@ -2,7 +2,6 @@
 import { computed } from 'vue';
 import {
   assumptionSection,
-  changeSection,
   judgedSettings,
   systemSection,
   verdictBlocks,
@@ -29,9 +28,6 @@ const notes = computed(() => {
 
 <template>
   <AdvicePage :advice="advice" name="Verdict" :verdict="verdictBlocks(advice)" :notes="notes">
-    <section v-if="advice.change.length > 0" class="card sheet full-row" aria-label="Rollout">
-      <BlockList :blocks="[changeSection(advice)]" :stale="advisor.stale" />
-    </section>
     <section
       v-for="{ title, judged: { setting }, block } in settings"
       :key="title"

@@ -105,7 +105,7 @@ export async function systemRecommendation(
     warnings: advice.givenUp === null ? [] : [advice.givenUp],
     verdict: {
       headline: advice.headline,
-      why: `The advisor’s verdict for ${advice.description.name} (${setting.inShort}).`,
+      why: `The advisor’s verdict for ${advice.description.name}${changes ? '' : ` (${setting.inShort})`}.`,
     },
     proviso: '',
     // The later sentences quote the advisor's downtimes, which can assume another disk and load than the card's figure.

@@ -1,6 +1,8 @@
 import type { Advice, AdviceBase, Alternative } from '../../../shared/predict/advice';
 import type { JudgedSetting, SystemAdvice } from '../../../shared/predict/systemAdvice';
 
+const HOURS_A_DAY = 24;
+
 export function adviceAsJson(advice: Advice, systems: readonly SystemAdvice[]): string {
   const { current, forSplitLimit, trade, warnings, why } = advice;
   const keys = keysOf({ ...advice, why: [...warnings, trade, ...why] }, systems);
@@ -67,7 +69,10 @@ export function systemKeys({
     present: { ...settingKeys(present), origin },
     change: {
       rollout,
-      steps: change.map(({ setting, spuriousPerHour }) => ({ text: setting.text, spuriousPerHour })),
+      steps: change.map(({ setting, spurious }) => ({
+        text: setting.text,
+        spuriousPerHour: spurious.perDay / HOURS_A_DAY,
+      })),
     },
   };
 }

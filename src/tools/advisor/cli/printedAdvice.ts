@@ -2,7 +2,6 @@ import {
   adviceEvidence,
   adviceTrade,
   assumptionSection,
-  changeSection,
   environmentInWords,
   judgedSettings,
   recommendationLead,
@@ -48,7 +47,6 @@ export function systemAdviceAsText(advice: SystemAdvice): string {
   return blocksAsText([
     verdictBlocks(advice, text(assumed, 'soft')),
     judgedSettings(advice).map(({ block }) => block),
-    changeSection(advice),
     siteSections(advice.leaders),
     assumptionSection({ assumptions: [...advice.assumptions, ...hint, ...spreadHint(advice)] }),
     systemSection(advice),

@@ -1,7 +1,7 @@
 import { asClause, duration, inSeries, perDay, plural, predictedPerDay } from '../../../shared/basics/format';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
 import { otherStallsInWords, lengthsInWords, timeInWords } from '../../../shared/diagnosis/words';
-import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
+import { NO_LOST_HEARTBEAT, spuriousWithSource } from '../../../shared/predict/adviceFigures';
 import { ASSUMED_ROUND_TRIP_MS } from '../../../shared/predict/adviceInputs';
 import { sourceOf } from '../../../shared/predict/evidence';
 import { SYSTEMS } from '../../../shared/systems';
@@ -66,14 +66,14 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
     return hasMeasurements && evidence?.syncs !== undefined ? [...notes, ...advice.warnings] : notes;
   if (hasMeasurements) {
     const { observed } = evidence ?? {};
-    const [from, to] = [advice.present, advice.advised].map(({ point }) => point.outlook.spurious.perDay);
+    const [from, to] = [advice.present.point.outlook.spurious, advice.advised.point.outlook.spurious];
     const now =
-      observed?.forMs !== undefined && observed.perDay === from
+      observed?.forMs !== undefined && observed.perDay === from.perDay
         ? `${perDay(observed.perDay)} now, ${observed.forMs < MS_PER_DAY ? 'extrapolated from' : 'over'} ${duration(observed.forMs, 'coarse')}`
-        : `${predictedPerDay(from ?? 0)} now, according to the advisor’s model`;
+        : `now ${spuriousWithSource(from, observed)}`;
     // Quote the rates only if the current one exceeds the goal; otherwise the logged stalls motivate the change.
-    if ((from ?? 0) > advice.request.goal.spuriousPerDay)
-      notes.push(`Elections against a live leader: ${now}. After the change: ${predictedPerDay(to ?? 0)}.`);
+    if (from.perDay > advice.request.goal.spuriousPerDay)
+      notes.push(`Elections against a live leader: ${now}. After the change: ${predictedPerDay(to.perDay)}.`);
     notes.push(...advice.warnings);
   } else if (overruled === null) {
     notes.push(
