@@ -12,8 +12,9 @@ import { FEWEST_CRASHES } from './sampleSize';
 
 /** Sample sizes of the search. Each larger size is used only for widths that the previous one has not ruled out. */
 export const ROUGH = 1000;
+export const MEDIUM = 4000;
 export const FINE = 16_000;
-export const STAGES = [ROUGH, 4000, FINE];
+export const STAGES = [ROUGH, MEDIUM, FINE];
 
 /** Fixed seed, so that a recommendation depends only on its inputs. */
 const SEED = 1;

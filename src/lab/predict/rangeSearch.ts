@@ -63,16 +63,16 @@ export class RangeSearch {
   }
 
   /** The preferred timeouts; null if no range elects a leader after 99% of crashes. */
-  best(): Choice | null {
+  best(size = FINE): Choice | null {
     const { model, current, goal } = this;
     const timings = this.#timingsFromCurrent();
     const calmest = timings.at(-1) ?? { minMs: MAX_TIMEOUT_MS / 2, heartbeatMs: MAX_TIMEOUT_MS / 4 };
-    const usual = this.#steadiest(timings, FINE) ?? this.#choose(calmest, FINE);
+    const usual = this.#steadiest(timings, size) ?? this.#choose(calmest, size);
     const isLimited = goal.p99DowntimeMs < Infinity && usual !== null && !usual.point.feasible;
     if (!isLimited) return usual;
     // Headroom yields to a downtime goal, as in the advice for a system.
     const search = this.#needsHeadroom ? new RangeSearch(model, goal, current, false) : this;
-    const lowered = search.#lowered(usual);
+    const lowered = search.#lowered(usual, size);
     return lowered === usual ? usual : { ...lowered, unlowered: usual.preferred };
   }
 
@@ -173,7 +173,7 @@ export class RangeSearch {
    * Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. The
    * leader after the loss of a site or a node is given up only for goals that are then met.
    */
-  #lowered(usual: Choice): Choice {
+  #lowered(usual: Choice, size: number): Choice {
     const { model, goal } = this;
     const shortfall = ({ point }: Choice): number =>
       -Math.min(...GOAL_NAMES.map((name) => room(goal, name, point.outlook)));
@@ -183,12 +183,12 @@ export class RangeSearch {
       const rough = this.#steadiest(this.#timings(minMs), ROUGH);
       if (rough === null) break;
       const mayFit = rough.lowestP99Ms <= ROUGH_ERROR * goal.p99DowntimeMs && shortfall(rough) < Math.log(2);
-      const choice = mayFit ? this.#steadiest(this.#timings(minMs), FINE) : rough;
+      const choice = mayFit ? this.#steadiest(this.#timings(minMs), size) : rough;
       if (mayFit && choice?.point.feasible === true) return choice;
       const keepsSites = choice !== null && isWithin('bad-day', this.instabilitiesOf(choice.point));
       if (keepsSites && shortfall(choice) < shortfall(nearest)) nearest = choice;
     }
-    return (nearest === usual ? null : this.#steadiest(this.#timings(nearest.point.minMs), FINE)) ?? usual;
+    return (nearest === usual ? null : this.#steadiest(this.#timings(nearest.point.minMs), size)) ?? usual;
   }
 
   #choose(timing: MinAndHeartbeat, size: number): Choice | null {

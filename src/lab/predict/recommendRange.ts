@@ -52,6 +52,11 @@ export function rangeModel(described: ClusterDescription): RangeModel {
   return cached(models, key, () => new RangeModel(cluster));
 }
 
+/** Returns a model for a variation of a cluster, which leaves the cached one to the tuning curves. */
+export function uncachedModel(cluster: ClusterDescription): RangeModel {
+  return new RangeModel(forAnyRange(cluster));
+}
+
 /** The outcome of the search, with the search's own figures. */
 interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
   /** Null if no range elects a leader after 99% of crashes. */
@@ -64,9 +69,10 @@ interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
 /**
  * Chooses the timeouts for plain Raft on fixed random numbers, so that the choice depends only on the question.
  *
+ * @param size the largest sample of the search
  * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
-export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chosen {
+export function chooseRange(question: RangeQuestion, modelOf = rangeModel, size = FINE): Chosen {
   const { cluster } = question;
   const timeouts = timeoutsOf(cluster);
   if (hasNodeTimeouts(cluster)) throw new LabError('bad-argument', NO_RECOMMENDATION);
@@ -77,8 +83,8 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
   const goal = goalsInForce(question);
   const model = modelOf(cluster);
   const search = new RangeSearch(model, goal, timeouts);
-  const choice = search.best();
-  const current = search.point(timeouts, FINE);
+  const choice = search.best(size);
+  const current = search.point(timeouts, size);
   const ofCurrent = search.instabilitiesOf(current);
   const ifKept = { cured: [], left: ofCurrent, deciding: null };
   if (choice === null) {
@@ -94,7 +100,7 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
     !lacksHeadroom &&
     cured.length === 0 &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
-  const keeps = isAllowed && !isWorthChanging(resultOf(current, model), resultOf(point, model));
+  const keeps = isAllowed && !isWorthChanging(resultOf(current, model, size), resultOf(point, model, size));
   if (keeps) return { current, recommended: current, choice, lacksHeadroom, instabilities: ifKept };
   const instabilities = { cured, left, deciding: search.decidingInstability(point) };
   const feasible = current.feasible && cured.length === 0;
@@ -161,19 +167,15 @@ function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): Jitter
   const { cluster } = question;
   const { withJitter: rate } = jitterCaveat(cluster);
   if (rate === undefined || !splitsClearlyLess(rate.splitVotes, current.outlook.splitVotes)) return null;
-  // A model of its own leaves the cached one to the tuning curves.
-  const chosen = chooseRange(
-    { ...question, cluster: withUsualJitter(cluster) },
-    (jittered) => new RangeModel(forAnyRange(jittered)),
-  );
+  const chosen = chooseRange({ ...question, cluster: withUsualJitter(cluster) }, uncachedModel);
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
-function resultOf(point: AdvicePoint, model: RangeModel): ComparedRange {
+function resultOf(point: AdvicePoint, model: RangeModel, size: number): ComparedRange {
   const { p99DowntimeMs, splitVotes } = point.outlook;
   return p99DowntimeMs === null
     ? { p99Ms: Infinity, splitVotes }
-    : { p99Ms: p99DowntimeMs, tailMs: model.estimate(point, FINE).tailMs, splitVotes };
+    : { p99Ms: p99DowntimeMs, tailMs: model.estimate(point, size).tailMs, splitVotes };
 }
 
 function noRange(reason: string): Pick<Recommendation, 'trade' | 'tradeParts'> {

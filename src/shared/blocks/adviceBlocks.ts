@@ -32,6 +32,7 @@ import {
   type AdviceFigure,
 } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
+import { improvementSentence } from '../predict/improvement';
 import { nodesInWords, type Inputs } from '../predict/inputSources';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { caveatsInWords } from '../predict/caveatWords';
@@ -145,7 +146,15 @@ export function badDayBlocks(range: RangeMs, badDay: BadDay | null = null): Bloc
  * @param beside remarks on the table's figures
  */
 export function tradeBlocks(
-  { current, recommended, forSplitLimit, badDay, trade, why }: Recommendation,
+  {
+    current,
+    recommended,
+    forSplitLimit,
+    badDay,
+    trade,
+    why,
+    improvements,
+  }: Recommendation & Pick<Advice, 'improvements'>,
   currentName: string,
   beside: Parts<Block> = [],
 ): Block[] {
@@ -166,6 +175,10 @@ export function tradeBlocks(
       ],
     ),
     beside,
+    text(
+      improvements.map((one) => improvementSentence(one, recommended)),
+      'strong',
+    ),
     badDayBlocks(recommended, badDay),
     text(why),
   );

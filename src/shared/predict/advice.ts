@@ -10,6 +10,7 @@ import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } fr
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 import type { FailureCase } from './failureCase';
+import type { Improvement } from './improvement';
 import type { RateCaveats } from './rateCaveats';
 
 /** The goals that recommended timeouts must meet. Each limit is the highest acceptable value. */
@@ -292,6 +293,7 @@ export interface Advice extends AdviceBase, Recommendation {
   readonly verified: Verification;
   /** Caveats on the recommended range's split-vote rate. */
   readonly caveats: RateCaveats;
+  readonly improvements: readonly Improvement[];
 }
 
 /** Compares a confidence interval with a goal's limit. A null bound lies above all simulated values. */

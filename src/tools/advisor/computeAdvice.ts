@@ -14,6 +14,7 @@ import {
 import { adviceQuestion, describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
+import { improvementsFor } from '../../lab/predict/improvements';
 import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { chooseRange, recommendRange } from '../../lab/predict/recommendRange';
@@ -74,6 +75,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
     alternatives,
     verified,
     caveats: rateCaveatsOf(advised),
+    improvements: improvementsFor(question, recommended, size),
     leaders: leadersAdvice(request, timing),
     assumptions: assumptionsOf(request),
   };

@@ -3,6 +3,7 @@ import { computePrediction } from '../../../lab/predict/computePrediction';
 import { predictSetting } from '../../../lab/predict/predictSystem';
 import { coreCrashes } from '../../../lab/predict/coreCrashes';
 import { crashExperiment } from '../../../lab/predict/crashExperiment';
+import { improvementsFor } from '../../../lab/predict/improvements';
 import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
 import { recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
@@ -144,6 +145,12 @@ export const predict = command({
         : id === undefined
           ? rateCaveatsOf(cluster)
           : jitterCaveat(cluster, (varied, size) => predictionOf({ cluster: varied, ...size }).simulated);
+    const improvements = recommendation
+      ? improvementsFor(clusterQuestion(cluster, null), recommendation.recommended, {
+          elections: trials,
+          seed: flags.seed,
+        })
+      : [];
     const withheld = withheldIn(question, id, modelled?.setting.elections);
     const isAnswered = withheld.length > 0 || recommendation !== null;
     const warnings = isAnswered ? withheld : instabilityWarnings(question, rules);
@@ -162,6 +169,7 @@ export const predict = command({
           warnings,
           typed: new Set(texts.keys()),
           caveats,
+          improvements,
           loadCaveats,
         },
         recommendation,

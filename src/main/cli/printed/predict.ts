@@ -5,7 +5,7 @@ import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
-import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
+import { ASSUMED_STALLS, type Advice, type Recommendation } from '../../../shared/predict/advice';
 import type { EveryField } from '../../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
 import {
@@ -16,6 +16,7 @@ import {
 import { constantPairs, linkDelays } from '../../../shared/delays/places';
 import { siteLossWarning } from '../../../shared/delays/siteLoss';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
+import { improvementsAsJson } from '../../../shared/predict/improvement';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import type { RateCaveats } from '../../../shared/predict/rateCaveats';
@@ -59,6 +60,7 @@ interface Asked extends PredictQuestion {
   /** The keys of the flags that were given. */
   readonly typed: ReadonlySet<string>;
   readonly caveats: RateCaveats;
+  readonly improvements: Advice['improvements'];
   /** How the simulated load differs from the stated one, if it does. */
   readonly loadCaveats: readonly string[];
   /** The warning on these timeouts, and its remedy, if any. */
@@ -92,7 +94,7 @@ export function predictionAsText(
             assumesHeartbeat && recommendation.recommended.heartbeatMs === settings.heartbeatMs,
           ),
           text(`Now: ${setting}`, 'soft'),
-          tradeBlocks(recommendation, 'current', [
+          tradeBlocks({ ...recommendation, improvements: asked.improvements }, 'current', [
             facts(
               winRows(predictedWins(prediction.simulated, asked), `Who wins at ${rangeInWords(settings)}`),
             ),
@@ -281,6 +283,7 @@ export function predictionAsJson(
     ...caveats,
     spurious: spurious.rate && { ...spurious.rate, basis: spurious.basis },
     recommendation: recommendation && { ...recommendation, tradeParts: undefined },
+    improvements: recommendation ? improvementsAsJson(asked.improvements, recommendation.recommended) : [],
   };
   return JSON.stringify(result, null, 2);
 }

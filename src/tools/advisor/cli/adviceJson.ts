@@ -1,4 +1,5 @@
 import type { Advice, AdviceBase, Alternative } from '../../../shared/predict/advice';
+import { improvementsAsJson } from '../../../shared/predict/improvement';
 import type { JudgedSetting, SystemAdvice } from '../../../shared/predict/systemAdvice';
 
 const HOURS_A_DAY = 24;
@@ -6,7 +7,8 @@ const HOURS_A_DAY = 24;
 export function adviceAsJson(advice: Advice, systems: readonly SystemAdvice[]): string {
   const { current, forSplitLimit, trade, warnings, why } = advice;
   const keys = keysOf({ ...advice, why: [...warnings, trade, ...why] }, systems);
-  return JSON.stringify({ ...keys, current, forSplitLimit, ...advice.caveats }, null, 2);
+  const improvements = improvementsAsJson(advice.improvements, advice.recommended);
+  return JSON.stringify({ ...keys, current, forSplitLimit, ...advice.caveats, improvements }, null, 2);
 }
 
 /** Formats a system's advice as JSON with the keys of `adviceAsJson`, using only values that the system accepts. */

@@ -1,0 +1,111 @@
+import { unreachable } from '../basics/errors';
+import { duration, inSeries, rangeInWords } from '../basics/format';
+import type { ClusterSettings } from '../cluster/settings';
+import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
+import type { AdvicePoint } from './advice';
+import { settingInWords } from './adviceFigures';
+import type { CauseName } from './causes';
+import { splitVotesInWords } from './predictedRate';
+import { isSameSetting } from './sameSetting';
+
+/** A single change to a cluster, other than its timeouts. */
+export type Change =
+  | { readonly kind: 'pre-vote' }
+  /** `site` is that of the added node, in a cluster with sites. */
+  | { readonly kind: 'voter'; readonly nodes: number; readonly site?: string }
+  | { readonly kind: 'disk'; readonly writeMs: number };
+
+/** A change that is clearly better than the recommended range alone. */
+export interface Improvement {
+  readonly change: Change;
+  /** The setting that is recommended for the changed cluster, with its figures. */
+  readonly recommended: AdvicePoint;
+}
+
+/** What the Live screen asks for once it has its range. */
+export interface WhatHelps {
+  /** The best first. */
+  readonly improvements: readonly Improvement[];
+  /** The inputs without which the current range would mostly split no votes. Empty if it splits too few to tell. */
+  readonly splitCauses: readonly CauseName[];
+}
+
+export function withChange<T extends Pick<ClusterSettings, 'nodes' | 'preVote' | 'persist'>>(
+  settings: T,
+  change: Change,
+): T {
+  switch (change.kind) {
+    case 'pre-vote':
+      return { ...settings, preVote: true };
+    case 'voter':
+      return { ...settings, nodes: change.nodes };
+    case 'disk':
+      return { ...settings, persist: { kind: 'fixed', ms: change.writeMs } };
+    default:
+      return unreachable(change);
+  }
+}
+
+function changeInWords(change: Change): { readonly action: string; readonly price: string } {
+  switch (change.kind) {
+    case 'pre-vote':
+      return { action: 'Turn on PreVote', price: 'one more round trip' };
+    case 'voter':
+      return {
+        action: `Use ${change.nodes} nodes`,
+        price: `one more server${change.site === undefined ? '' : ` in ${change.site}`}`,
+      };
+    case 'disk':
+      return { action: `Use disks with ${change.writeMs} ms writes`, price: 'new hardware' };
+    default:
+      return unreachable(change);
+  }
+}
+
+/**
+ * Formats an improvement as a sentence without a full stop, in two parts: what to do, and its gain and its cost.
+ *
+ * @param advised the recommended setting without the change
+ * @param length `brief` leaves out the figures of `advised`, for a screen that shows them beside the sentence
+ */
+export function improvementInWords(
+  { change, recommended }: Improvement,
+  advised: Omit<AdvicePoint, 'feasible'>,
+  length: 'brief' | 'full',
+): { readonly action: string; readonly effect: string } {
+  const { action, price } = changeInWords(change);
+  const [from, to] = [advised.outlook, recommended.outlook];
+  const falls = (before: string, after: string): string =>
+    length === 'full' ? `from ${before} to ${after}` : `to ${after}`;
+  const splitsMoreThan = (a: number, b: number): boolean => a > SAME_P99 * b + NEGLIGIBLE_SPLITS;
+  const [fromMs, toMs] = [from.p99DowntimeMs ?? Infinity, to.p99DowntimeMs ?? Infinity];
+  const p99 = length === 'full' ? 'p99 downtime' : 'p99';
+  const gains = [
+    splitsMoreThan(from.splitVotes, to.splitVotes) &&
+      `split votes ${falls(splitVotesInWords(from), splitVotesInWords(to))}`,
+    fromMs > SAME_P99 * toMs && `${p99} ${falls(duration(from.p99DowntimeMs), duration(toMs))}`,
+  ].filter((gain) => gain !== false);
+  const [fromMedianMs, toMedianMs] = [from.p50DowntimeMs ?? Infinity, to.p50DowntimeMs ?? 0];
+  const costs = [
+    price,
+    toMedianMs > SAME_P99 * fromMedianMs && `a median ${duration(toMedianMs - fromMedianMs)} longer`,
+    splitsMoreThan(to.splitVotes, from.splitVotes) && `${splitVotesInWords(to)} split votes`,
+  ].filter((cost) => cost !== false);
+  const timeouts = (recommended.heartbeatMs === advised.heartbeatMs ? rangeInWords : settingInWords)(
+    recommended,
+  );
+  return {
+    action,
+    effect: `${isSameSetting(recommended, advised) ? '' : `at ${timeouts} `}to cut ${inSeries(gains)}, for ${inSeries(costs)}`,
+  };
+}
+
+export function improvementSentence(improvement: Improvement, advised: AdvicePoint): string {
+  const { action, effect } = improvementInWords(improvement, advised, 'full');
+  return `${action} ${effect}.`;
+}
+
+/** Returns improvements as `--json` has them. */
+export function improvementsAsJson(improvements: readonly Improvement[], advised: AdvicePoint) {
+  return improvements.map((one) => ({ ...one, text: improvementSentence(one, advised) }));
+}
