@@ -6,7 +6,7 @@ import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
 import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
-import { caveats, curve, forecast, predict, prefer, recommend } from '../lab/predict/predict';
+import { caveats, curve, forecast, helps, predict, prefer, recommend } from '../lab/predict/predict';
 import { PendingPredictions } from '../lab/predict/pendingPredictions';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { NO_FAULTS, predictedExperimentOf } from '../shared/pools/setup';
@@ -215,6 +215,8 @@ export function labBackend({
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) =>
         predictions.run((flag) => recommend(clusterQuestion(describeLive(settings), target), flag)),
+      whatHelps: ({ settings, target }) =>
+        predictions.run((flag) => helps(clusterQuestion(describeLive(settings), target), flag)),
       prefer: (request) => predictions.run(() => prefer(request)),
       stability: (cluster) => Promise.resolve(stabilityOf(describeLive(cluster))),
       forecast: ({ settings, system, faults }) =>

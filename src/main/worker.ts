@@ -18,6 +18,8 @@ const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
     ),
   recommend: (question, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/recommendRange')).recommendRange(question)),
+  whatHelps: (question, flag) =>
+    cancellable(flag, async () => (await import('../lab/predict/improvements')).whatHelps(question)),
   prefer: async (...args) => (await import('../lab/predict/preferLeaders')).settingsPreferring(...args),
   forecast: (cluster, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).forecastFor(cluster)),

@@ -78,6 +78,7 @@ export type LabFeatures = Pick<
   | 'splitVoteTrials'
   | 'agreement'
   | 'recommend'
+  | 'whatHelps'
   | 'prefer'
   | 'stability'
   | 'forecast'

@@ -79,6 +79,8 @@ export interface FakeOptions {
   readonly storage?: PreferenceStorage;
   /** In place of `fakeRecommendation`. */
   readonly recommend?: LabApi['recommend'];
+  /** By default, nothing helps and nothing is a cause. */
+  readonly whatHelps?: LabApi['whatHelps'];
   /** Replaces the made-up prediction. */
   readonly predict?: (request: PredictRequest) => Prediction;
 }
@@ -147,6 +149,7 @@ export class FakeLab implements LabApi {
   readonly #seed: number;
   readonly #stored: StoredPreferences;
   readonly recommend: LabApi['recommend'];
+  readonly whatHelps: LabApi['whatHelps'];
   readonly #predict: ((request: PredictRequest) => Prediction) | undefined;
   /** By run ID. */
   readonly splitVotes: Map<string, number[]>;
@@ -157,6 +160,7 @@ export class FakeLab implements LabApi {
     this.#seed = options.seed ?? 1;
     this.#predict = options.predict;
     this.recommend = options.recommend ?? ((request) => Promise.resolve(fakeRecommendation(request)));
+    this.whatHelps = options.whatHelps ?? (() => Promise.resolve({ improvements: [], splitCauses: [] }));
     this.#stored = new StoredPreferences(options.storage ?? memoryStorage(), (message) => {
       throw new Error(message);
     });

@@ -571,6 +571,7 @@ it('no window can have elections simulated during a measurement', async () => {
   expect(backend.simulatedElections).toBe(100);
   const question = { settings: DEFAULT_SETTINGS, target: null };
   await expect(lab.api.recommend(question)).rejects.toMatchObject({ code: 'busy' });
+  await expect(lab.api.whatHelps(question)).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.forecast({ settings: DEFAULT_SETTINGS })).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.rateCaveats({ settings: DEFAULT_SETTINGS })).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.prefer({ settings: DEFAULT_SETTINGS, nodes: [1] })).rejects.toMatchObject({

@@ -7,10 +7,12 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { ClusterDescription } from '../../shared/predict/description';
 import type { Forecast } from '../../shared/predict/forecast';
+import type { WhatHelps } from '../../shared/predict/improvement';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks } from '../../shared/predict/stability';
 import type { CancelFlag } from './cancellation';
 import { forecastFor, rateCaveatsIn, risksFor } from './forecast';
+import { whatHelps } from './improvements';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
@@ -26,6 +28,7 @@ export interface PredictCalls {
     flag?: CancelFlag,
   ): Prediction;
   recommend(question: RangeQuestion, flag?: CancelFlag): Recommendation;
+  whatHelps(question: RangeQuestion, flag?: CancelFlag): WhatHelps;
   prefer: typeof settingsPreferring;
   forecast(cluster: ClusterDescription, flag?: CancelFlag): Forecast;
   risks(cluster: ClusterDescription, kind: ExperimentKind): Risks;
@@ -57,6 +60,11 @@ export async function predict(
 /** Runs `recommendRange` in the same thread as `predict`, so that together they use at most one processor. */
 export async function recommend(question: RangeQuestion, flag?: CancelFlag): Promise<Recommendation> {
   return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question, flag));
+}
+
+/** Runs `whatHelps` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
+export async function helps(question: RangeQuestion, flag?: CancelFlag): Promise<WhatHelps> {
+  return thread === null ? whatHelps(question) : thread.ask((calls) => calls.whatHelps(question, flag));
 }
 
 /** Runs `settingsPreferring` in the same thread as `predict`. */

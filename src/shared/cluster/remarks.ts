@@ -1,6 +1,7 @@
 import { medianOf } from '../delays/delayTail';
 import { decidingLink, hasEqualLinks } from '../delays/places';
 import { majorityOf } from '../basics/ids';
+import type { CauseName } from '../predict/causes';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import { inMs as ms, whyNoElection } from './noElection';
 import { usualHeartbeatMs, type ClusterSettings } from './settings';
@@ -23,6 +24,11 @@ const RANGE_TOO_NARROW_IN_DELAYS = 8;
 const RANGE_SHOWS_NO_SPLITS_IN_DELAYS = 200;
 
 const voteMsOf = (oneWayMs: number, writeMs: number): number => 2 * (oneWayMs + writeMs);
+
+function oneWayMsOf(s: ClusterSettings, roundTripMs: number | null): number {
+  const addedMs = medianOf(decidingLink(s));
+  return addedMs > 0 ? addedMs : Math.max((roundTripMs ?? 0) / 2, LOOPBACK_ONE_WAY_MS);
+}
 
 /** Says what to change if leaders are deposed as soon as they are elected. @param writeMs time of a durable write */
 export function remedyForBriefLeaders(s: ClusterSettings, writeMs: number): string {
@@ -57,8 +63,7 @@ export function remarksOn(
   const { minMs } = shortestRange(s);
   // The width of one range says little about a cluster in which nodes have others.
   const hasOneRange = !hasNodeTimeouts(s);
-  const addedMs = Math.max(0, medianOf(decidingLink(s)));
-  const oneWayMs = addedMs > 0 ? addedMs : Math.max((roundTripMs ?? 0) / 2, LOOPBACK_ONE_WAY_MS);
+  const oneWayMs = oneWayMsOf(s, roundTripMs);
   const voteMs = voteMsOf(oneWayMs, writeMs);
   const widthInDelays = width / oneWayMs;
 
@@ -108,8 +113,6 @@ export function remarksOn(
         brief: 'Prefer an odd number of nodes.',
         text: `${s.nodes} nodes tolerate ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, the same as ${s.nodes - 1}.`,
       });
-    if (hasOneRange && widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)
-      remarks.push(onFastNetwork(s, oneWayMs, addedMs === 0, writeMs));
   } else
     remarks.push({
       level: 'note',
@@ -119,27 +122,39 @@ export function remarksOn(
   return remarks;
 }
 
-/** Says whether the disk or the network splits the votes. A vote request waits for one write and one message. */
-function onFastNetwork(
-  { persist }: ClusterSettings,
-  oneWayMs: number,
-  isLoopback: boolean,
-  assumedMs: number,
-): Remark {
-  const writeMs = persist ? medianOf(persist) : assumedMs;
-  if (writeMs > oneWayMs)
-    return {
-      level: 'note',
-      brief: persist ? 'The disk decides the split votes.' : 'The assumed disk decides.',
-      text: `A vote request waits ${persist ? '' : 'an assumed '}${ms(writeMs)} for the disk and ${ms(oneWayMs)} for the network, so the disk causes most split votes.`,
-    };
-  return {
-    level: 'note',
-    brief: 'This latency splits few votes.',
-    text: isLoopback
-      ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`
-      : 'The range is over 200 × the latency: latency alone causes few split votes.',
-  };
+/**
+ * Says whether the disk or the network splits the votes. Null if the network does and is not fast, as users expect.
+ *
+ * @param causes the inputs without which most split votes vanish
+ * @param roundTripMs see `remarksOn`
+ */
+export function splitCauseRemark(
+  s: ClusterSettings,
+  causes: readonly CauseName[],
+  roundTripMs: number | null,
+): Remark | null {
+  const note = (brief: string, text: string): Remark => ({ level: 'note', brief, text });
+  const oneWayMs = oneWayMsOf(s, roundTripMs);
+  if (causes.includes('disk')) {
+    const disk = s.persist ? 'disk' : 'assumed disk';
+    return causes.includes('network')
+      ? note(
+          'Disk and network both split votes.',
+          `Most split votes would remain without either the ${disk}’s writes or the network’s delays, and vanish only without both.`,
+        )
+      : note(
+          s.persist ? 'The disk decides the split votes.' : 'The assumed disk decides.',
+          `Most split votes would vanish without the wait for the ${disk}, which matters more than the latency of ${ms(oneWayMs)}.`,
+        );
+  }
+  const widthInDelays = (s.electionTimeoutMaxMs - s.electionTimeoutMinMs) / oneWayMs;
+  if (widthInDelays < RANGE_SHOWS_NO_SPLITS_IN_DELAYS) return null;
+  return note(
+    'This latency splits few votes.',
+    medianOf(decidingLink(s)) > 0
+      ? 'The range is over 200 × the latency: latency alone causes few split votes.'
+      : `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`,
+  );
 }
 
 /** Timer lateness, as a fraction of the minimum election timeout, at which healthy leaders get deposed. */

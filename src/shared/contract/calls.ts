@@ -59,6 +59,7 @@ import {
 import { sweepSchema } from '../sweep/sweep';
 import { chunkSchema, diagnosisRequestSchema, type ReadingStep } from './diagnosing';
 import { forecastRequestSchema, type Forecast } from '../predict/forecast';
+import type { WhatHelps } from '../predict/improvement';
 import type { RateCaveats } from '../predict/rateCaveats';
 import type { Stability } from '../predict/stability';
 import { targetSchema } from '../results/target';
@@ -203,6 +204,8 @@ export const CALLS = {
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Recommends a timeout range for built-in nodes with these settings. Fails if loss exceeds 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
+  /** Tries changes other than the timeouts against that recommendation, and finds what splits the votes. */
+  whatHelps: call(recommendRequestSchema).answers<WhatHelps>(),
   /** Returns the number of voters in a system's configuration, or null if it gives no reliable number. */
   configuredNodes: call(adviceRequestSchema.pick({ system: true, present: true }).required()).answers<
     number | null

@@ -19,6 +19,7 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { useToastStore } from '../view/toastStore';
 import type { Pool } from '../../../shared/pools/pool';
+import { useImprovementStore } from './improvementStore';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useTableStore } from './tableStore';
@@ -49,6 +50,7 @@ export const useCurveStore = defineStore('curve', () => {
   const recommendation = useRecommendationStore();
   const verdicts = useVerdictStore();
   const table = useTableStore();
+  const improvements = useImprovementStore();
   const sweeps = useSweepStore();
   const applying = useApplying();
   const toasts = useToastStore();
@@ -87,7 +89,7 @@ export const useCurveStore = defineStore('curve', () => {
       isTurn,
     );
   const sketch = useLine(true);
-  const predicted = useLine(false, () => table.isComplete);
+  const predicted = useLine(false, () => table.isComplete && improvements.isComplete);
   /** The predicted samples, which have the recommended minimum and heartbeat. They stay while only timeouts change. */
   const line = computed<CurveLine>(
     (last = []) =>

@@ -1,4 +1,4 @@
-import { asSentence } from '../../../shared/basics/format';
+import { asSentence, rangeInWords } from '../../../shared/basics/format';
 import { NO_LOAD } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
@@ -26,6 +26,8 @@ export interface LiveRecommendation {
   readonly fragileWidthMs: number;
   readonly warnings: readonly string[];
   readonly verdict: VerdictWords;
+  /** Whether the verdict keeps the current range without a condition, so that its sentences are the usual ones. */
+  readonly isPlainKeep: boolean;
   /** A sentence on the limits of the advice, or ''. */
   readonly proviso: string;
   /**
@@ -66,6 +68,7 @@ export async function builtInRecommendation(
       changesTiming || recommended.maxMs !== current.maxMs
         ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
         : { headline: lead, why: asSentence(effect) },
+    isPlainKeep: lead === `Keep ${rangeInWords(current)}`,
     proviso: hardship === null ? proviso : ASSUMED[hardship.kind],
     reason: needsReason && hardship === null ? (why[0] ?? null) : null,
   };
@@ -107,6 +110,7 @@ export async function systemRecommendation(
       headline: advice.headline,
       why: `The advisor’s verdict for ${advice.description.name}${changes ? '' : ` (${setting.inShort})`}.`,
     },
+    isPlainKeep: false,
     proviso: '',
     // The later sentences quote the advisor's downtimes, which can assume another disk and load than the card's figure.
     reason: advice.verdict === 'keep' ? null : (advice.why[0] ?? null),

@@ -246,6 +246,7 @@ export const useTuningStore = defineStore('tuning', () => {
     running,
     system,
     remarks,
+    roundTripMs,
     needsRestart,
     setup,
     healthy,

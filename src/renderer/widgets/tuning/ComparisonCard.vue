@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { computed, ref, useTemplateRef } from 'vue';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { isFirstClick, type LabAction } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
 import { duration } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useExportStore } from '../../state/subject/exportStore';
+import { useImprovementStore } from '../../state/subject/improvementStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTableStore } from '../../state/subject/tableStore';
@@ -17,6 +18,7 @@ import ActionButton from '../ui/ActionButton.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import RangeTable from './RangeTable.vue';
 import RemarkLine from './RemarkLine.vue';
+import { useHeldHeight } from './useHeldHeight';
 import { useVerdictWords } from './useVerdictWords';
 import WhoWins from './WhoWins.vue';
 
@@ -29,8 +31,13 @@ const table = useTableStore();
 const subject = useSubjectStore();
 const exports = useExportStore();
 const actions = useActions();
-const { verdict, warning, note } = useVerdictWords();
+const improvements = useImprovementStore();
+const { verdict, improvement, warning, note } = useVerdictWords();
 const enlarged = ref(false);
+const heldHeight = useHeldHeight(
+  useTemplateRef('words'),
+  () => improvement.value !== null && !enlarged.value,
+);
 
 /** Splits a sentence so that every second part is a range or a heartbeat, which must stay on one line. */
 const partsOf = (sentence: string): string[] =>
@@ -66,14 +73,21 @@ function ignoreSecondClick(event: MouseEvent): void {
           <small class="faint">{{ limit }}</small>
         </template>
       </div>
-      <div class="verdict selectable" role="status">
+      <div ref="words" class="verdict selectable" role="status" :style="heldHeight">
         <h2 class="headline">
           <span v-for="(part, i) in partsOf(verdict.headline)" :key="i" :class="{ range: i % 2 }">{{
             part
           }}</span>
         </h2>
         {{ ' ' }}<strong v-if="tuning.faults !== null && !measurement.running">Without faults: </strong
-        ><span v-for="(part, i) in partsOf(verdict.why)" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
+        ><span v-if="improvement !== null" class="improvement" @click.capture="ignoreSecondClick"
+          ><button type="button" class="link" @click="improvements.apply()">{{ improvement.action }}</button>
+          {{ improvement.effect }} (predicted).</span
+        ><template v-else
+          ><span v-for="(part, i) in partsOf(verdict.why)" :key="i" :class="{ range: i % 2 }">{{
+            part
+          }}</span></template
+        >
       </div>
     </header>
     <div class="rows" tabindex="0" role="group" aria-label="Ranges">
@@ -114,6 +128,14 @@ header {
 .verdict {
   min-height: calc(3lh + 32px);
   line-height: 1.34;
+}
+
+.link {
+  color: var(--accent);
+  font-weight: 560;
+  text-align: left;
+  text-decoration: underline;
+  text-underline-offset: 2px;
 }
 
 .range {

@@ -132,6 +132,8 @@ function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }:
   return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
 }
 
+export const CONFIRMED = 'Real nodes confirm the prediction.';
+
 /** Returns a sentence that states whether real nodes failed over as fast, and split as few votes, as predicted. */
 export function confirmationInWords({ summary }: Pool, predicted: Predicted): string {
   const { p99Ms, splitVotes } = predicted;
@@ -141,5 +143,5 @@ export function confirmationInWords({ summary }: Pool, predicted: Predicted): st
     return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;
   return FEWER_SPLITS * summary.splitVoteRate.low > Math.max(splitVotes.high, NEGLIGIBLE_SPLITS)
     ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`
-    : 'Real nodes confirm the prediction.';
+    : CONFIRMED;
 }

@@ -9,6 +9,7 @@ import { instabilityInWords } from '../../../shared/predict/stability';
 import { inSeries, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
+import { useImprovementStore } from '../../state/subject/improvementStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
@@ -16,7 +17,7 @@ import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
-import { confirmationInWords } from './answerWords';
+import { CONFIRMED, confirmationInWords } from './answerWords';
 
 const TRIALS_FOR_P99 = 100;
 
@@ -31,6 +32,7 @@ export function useVerdictWords() {
   const subject = useSubjectStore();
   const answers = useAnswerStore();
   const verdicts = useVerdictStore();
+  const improvements = useImprovementStore();
 
   function whileMeasuring(): VerdictWords {
     const [own, rival] = measurement.compared ?? [];
@@ -122,7 +124,17 @@ export function useVerdictWords() {
   );
   const note = computed(() => advised.value?.reason ?? '');
 
-  return { verdict, warning, note };
+  /** The words of the best improvement, if they take the place of the usual sentences after "Keep"; otherwise null. */
+  const improvement = computed(() => {
+    const { current } = recommendation;
+    const isUsual =
+      current?.isPlainKeep === true &&
+      verdict.value.headline === current.verdict.headline &&
+      ['', CONFIRMED].includes(confirmation());
+    return isUsual ? (improvements.best?.brief ?? null) : null;
+  });
+
+  return { verdict, improvement, warning, note };
 }
 
 /** Says that a finished measurement of the current or the advised range is too small for a verdict; '' if none is. */
