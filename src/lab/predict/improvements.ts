@@ -15,7 +15,7 @@ import type { CauseName } from '../../shared/predict/causes';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { withChange, type Change, type Improvement, type WhatHelps } from '../../shared/predict/improvement';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
-import { isWorthChanging, type ComparedRange } from '../../shared/results/rangeRule';
+import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import type { RangeModel } from './rangeModel';
 import { FINE, MEDIUM, type RangeEstimate } from './rangeSample';
@@ -30,8 +30,13 @@ import { withShownFigures } from './shownFigures';
  */
 
 const MOST_OFFERED = 2;
-/** Standard errors by which a p99 is moved against a conclusion. It jumps where the split-vote rate crosses 1%. */
+/** Standard errors by which a small sample gets the benefit of the doubt, before a large one decides. */
 const DOUBT = 1.5;
+/**
+ * A gain in p99 alone counts only if the tail falls to this multiple too. The p99 jumps where the split-vote rate
+ * crosses 1%, which chance alone can make it do.
+ */
+const SHORTER_TAIL = 0.95;
 /** With fewer simulated split votes, chance would decide their cause. */
 const FEWEST_SPLITS = 20;
 
@@ -67,7 +72,7 @@ interface Advised {
   readonly estimate: RangeEstimate;
 }
 
-/** Returns the setting for a changed cluster if that is stable and clearly better, or else null. */
+/** Returns the setting for a changed cluster if that is stable and may be clearly better, or else null. */
 function betterWith(change: Change, question: RangeQuestion, before: Advised): Advised | null {
   const cluster = withChange(question.cluster, change);
   const model = uncachedModel(cluster);
@@ -85,21 +90,27 @@ function betterWith(change: Change, question: RangeQuestion, before: Advised): A
     meets(goal, 'spuriousPerDay', point.outlook);
   if (!isStable) return null;
   const estimate = model.estimate(point, MEDIUM);
+  const [from, to] = [compared(before.estimate), compared(estimate)];
+  const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
   const isBetter =
     estimate.p99Ms < Infinity &&
-    estimate.tailMs <= before.estimate.tailMs &&
-    isWorthChanging(compared(before.estimate, -DOUBT), compared(estimate, DOUBT));
+    estimate.tailMs <= mostTail * before.estimate.tailMs &&
+    mayBeBetter(estimate, before);
   return isBetter ? { point, estimate } : null;
+}
+
+function mayBeBetter(small: RangeEstimate, before: Advised): boolean {
+  return isWorthChanging(compared(before.estimate, DOUBT), compared(small, -DOUBT));
 }
 
 /**
  * Whether a small sample at the advised range shows that a change is not worth a search of its own. That does not
  * follow if the advice had to raise the minimum, which the change may make unnecessary.
  */
-function isHopeless(changed: RangeModel, { cluster }: RangeQuestion, { point, estimate }: Advised): boolean {
+function isHopeless(changed: RangeModel, { cluster }: RangeQuestion, before: Advised): boolean {
+  const { point } = before;
   return (
-    isSameMinAndHeartbeat(point, timeoutsOf(cluster)) &&
-    !isWorthChanging(compared(estimate, DOUBT), compared(changed.estimate(point, MEDIUM), -DOUBT))
+    isSameMinAndHeartbeat(point, timeoutsOf(cluster)) && !mayBeBetter(changed.estimate(point, MEDIUM), before)
   );
 }
 
@@ -129,15 +140,17 @@ export function improvementsFor(
   }
   const goal = goalsInForce(question);
   const limited = { ...size, budgetEvents: undefined };
-  // The search leaves out the client load, so the figures that are shown must bear out its result.
-  return ranked.slice(0, MOST_OFFERED).flatMap(({ change, point }) => {
+  const offered: Improvement[] = [];
+  for (const { change, point } of ranked) {
+    if (offered.length === MOST_OFFERED) break;
+    // The figures that are shown decide: their sample is larger than the search's, and includes the client load.
     const recommended = withShownFigures(point, withChange(cluster, change), limited);
     const isMet = (name: GoalName): boolean => meets(goal, name, recommended.outlook);
     const keepsGoals = GOAL_NAMES.every((name) => isMet(name) || !meets(goal, name, advised.outlook));
-    return keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended))
-      ? { change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } }
-      : [];
-  });
+    if (keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended)))
+      offered.push({ change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } });
+  }
+  return offered;
 }
 
 /** Returns whether the disk or the network splits the votes of a cluster's own range. */

@@ -1,0 +1,85 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { serverIds } from '../../../src/shared/basics/ids';
+import { TAIL_SHARE } from '../../../src/shared/results/rangeRule';
+import { experimentIn, raftLab } from '../../main/cli/raftLab';
+import { randomCluster } from './randomClusters';
+
+/** `RAFT_LAB_SEEDS=200` tries more clusters. `RAFT_LAB_FIRST_SEED` selects other ones. */
+const { RAFT_LAB_SEEDS = 2, RAFT_LAB_FIRST_SEED = 1 } = process.env;
+const SEEDS = serverIds(Number(RAFT_LAB_SEEDS)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
+const TRIALS = 3000;
+
+const WITH_OFFERS = [
+  '--nodes 3 --latency 0.3',
+  '--nodes 3 --latency 0.3 --persist lognormal:5:0.7 --load 10',
+  '--nodes 4 --latency 15',
+  '--nodes 4 --latency 1 --persist lognormal:12:0.8',
+  '--nodes 6 --latency normal:40:5 --loss 1%',
+  '--nodes 3 --latency 1 --persist 30 --pre-vote --check-quorum',
+  '--places us-east+us-east+london+london --pre-vote --check-quorum',
+];
+
+/** Removes what makes a cluster immune to every change, or leaves it without a recommendation. */
+const open = (flags) => flags.replaceAll(/--(pre-vote|lease-reads|node-timeout \S+)/g, '');
+
+function flagsWith(flags, { minMs, maxMs, heartbeatMs }, change?) {
+  const changed = {
+    'pre-vote': '--pre-vote',
+    voter: `--nodes ${change?.nodes}`,
+    disk: `--persist ${change?.writeMs}`,
+  };
+  const added = [
+    `--election-timeout ${minMs}-${maxMs}`,
+    `--heartbeat ${heartbeatMs}`,
+    changed[change?.kind] ?? '',
+  ];
+  const kept = added.reduce(
+    (rest, flag) => rest.replace(new RegExp(`${flag.split(' ')[0] || '--none'} \\S+`), ''),
+    flags,
+  );
+  const write = /--persist|--durability/.test(flags) ? '' : '--persist 1';
+  return [kept, write, ...added].join(' ');
+}
+
+/** Runs the Raft core, which shares neither its simulator nor its random numbers with the prediction. */
+function onCore(flags) {
+  const experiment = experimentIn(`--engine simulation --trials ${TRIALS} --seed 77 ${flags}`);
+  const trials = Array.from(simulateTrials({ experiment }), ({ trial }) => trial);
+  const slowest = trials
+    .map(({ downtimeMs }) => downtimeMs ?? Infinity)
+    .sort((a, b) => b - a)
+    .slice(0, TAIL_SHARE * TRIALS);
+  return slowest.reduce((sum, ms) => sum + ms, 0) / slowest.length;
+}
+
+async function checkOffers(flags) {
+  const { code, out, err } = await raftLab(`predict ${flags} --json`);
+  expect(code, err).toBe(0);
+  const { recommendation, improvements } = JSON.parse(out);
+  if (improvements.length === 0) return 0;
+  const beforeMs = onCore(flagsWith(flags, recommendation.recommended));
+  for (const { change, recommended, text } of improvements) {
+    const changed = flagsWith(flags, recommended, change);
+    expect(onCore(changed), text).toBeLessThan(beforeMs);
+    const next = JSON.parse((await raftLab(`predict ${changed} --trials 1 --json`)).out).recommendation;
+    const { minMs, heartbeatMs } = recommended;
+    expect(next, text).toMatchObject({ hardship: null, warnings: [], recommended: { minMs, heartbeatMs } });
+  }
+  return improvements.length;
+}
+
+it.each(WITH_OFFERS)(
+  'an offered change shortens the slowest failovers on the Raft core: %s',
+  async (flags) => {
+    expect(await checkOffers(flags)).toBeGreaterThan(0);
+  },
+);
+
+it.each(SEEDS.map((seed) => open(randomCluster(seed))))(
+  'so does any for a random cluster: %s',
+  async (flags) => {
+    expect(await checkOffers(flags)).toBeLessThanOrEqual(2);
+  },
+);

@@ -1,0 +1,84 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { cancel, cancellable, newCancelFlag } from '../../../src/lab/predict/cancellation';
+import { whatHelps } from '../../../src/lab/predict/improvements';
+import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { parseDistribution } from '../../../src/shared/delays/distribution';
+import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { describeCluster } from '../../../src/shared/predict/description';
+import { clusterIn, raftLab } from '../../main/cli/raftLab';
+
+const questionOf = (flags, persist?) =>
+  clusterQuestion(
+    describeCluster({ ...clusterIn(flags), ...(persist && { persist: parseDistribution(persist) }) }),
+    null,
+  );
+const jsonOf = async (line) => JSON.parse((await raftLab(`${line} --json`)).out);
+
+it.each([
+  ['--nodes 3 --latency 0.3', 'lognormal:5:0.7', ['pre-vote'], ['disk']],
+  ['--nodes 3 --latency 0.3 --pre-vote', 'lognormal:5:0.7', [], ['network']],
+  ['--nodes 3 --latency 1', 'lognormal:12:0.8', ['pre-vote', 'disk'], ['disk']],
+  ['--nodes 4 --latency 15', undefined, ['voter'], ['network']],
+  ['--nodes 5 --latency 15', undefined, [], ['network']],
+  ['--nodes 5 --latency 15', '12', ['disk'], ['network']],
+  ['--nodes 3 --latency 0.3 --heartbeat 400', undefined, ['pre-vote'], []],
+])(
+  '%s with writes of %s is offered %j, and its votes are split by %j',
+  (flags, persist, kinds, splitCauses) => {
+    const helps = whatHelps(questionOf(flags, persist));
+    expect({ ...helps, improvements: helps.improvements.map(({ change }) => change.kind) }).toEqual({
+      improvements: kinds,
+      splitCauses,
+    });
+  },
+);
+
+it('a cancelled question stops simulating', () => {
+  const question = questionOf('--nodes 4 --latency 14');
+  recommendRange(question);
+  const flag = newCancelFlag();
+  cancel(flag);
+  expect(() => cancellable(flag, () => whatHelps(question))).toThrow('cancelled');
+});
+
+it('predict offers the figures that it gives for the changed cluster', async () => {
+  const { improvements } = await jsonOf('predict --nodes 4 --latency 15');
+  const { recommendation } = await jsonOf('predict --nodes 5 --latency 15');
+  expect(improvements).toEqual([
+    {
+      change: { kind: 'voter', nodes: 5 },
+      recommended: recommendation.recommended,
+      text: expect.stringMatching(
+        /^Use 5 nodes at 150–500 ms to cut split votes from 10\.\d% to 1\.\d% and p99 downtime from 8\d\d ms to 4\d\d ms, for one more server\.$/,
+      ),
+    },
+  ]);
+});
+
+it('at most two changes are named, and a new node’s site and a higher split-vote rate are part of the cost', async () => {
+  expect(
+    (await jsonOf('predict --nodes 4 --latency 1 --persist lognormal:12:0.8')).improvements,
+  ).toHaveLength(2);
+  expect((await raftLab('predict --places a+a+b+b@20 --latency 0.3 --pre-vote')).out).toContain(
+    'one more server in a.',
+  );
+  expect((await raftLab('advise --nodes 3 --persist 600')).out).toMatch(
+    /Use disks with 1 ms writes at 150–300 ms to cut p99 downtime from 4\d{3} ms to 2\d\d ms, for new hardware and 0\.\d+% split votes\./,
+  );
+});
+
+it('advise appends the changes to its JSON, and offers none that misses a goal which the range alone meets', async () => {
+  const advice = await jsonOf('advise --nodes 4 --latency 15');
+  expect(Object.keys(advice).at(-1)).toBe('improvements');
+  expect(advice.improvements.map(({ change }) => change)).toEqual([{ kind: 'voter', nodes: 5 }]);
+  const { out } = await raftLab('advise --nodes 4 --latency 15 --max-heartbeats 40');
+  expect(out).not.toMatch(/Use 5 nodes (at [\d–]+ ms )?to/);
+});
+
+it.each(['--system etcd', '--trials 0', '--node-timeout A=150-200'])(
+  'predict %s has no range, and so no changes',
+  async (flags) => {
+    expect((await jsonOf(`predict --nodes 4 --latency 15 ${flags}`)).improvements).toEqual([]);
+  },
+);
