@@ -12,6 +12,7 @@ import { fastAgainstKill } from './fastAgainstKill';
 import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
 import { idle } from './idle';
+import { improvements, improvementsOnLive } from './improvements';
 import { machine } from './machine';
 import { recommendation } from './recommendation';
 import { replication } from './replication';
@@ -33,6 +34,8 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   runs,
   sweep,
   recommendation,
+  improvements,
+  'improvements-live': improvementsOnLive,
   machines,
   startup,
   machine,
@@ -61,6 +64,7 @@ const ON_REQUEST = [
   'storm',
   'long-storm',
   'curves',
+  'improvements-live',
   'export',
   'many-runs',
   'stability',

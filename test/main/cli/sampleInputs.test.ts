@@ -32,6 +32,8 @@ const SETS = [
   'evidence',
   'hosts',
   'deployments',
+  'remedies',
+  'field',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
