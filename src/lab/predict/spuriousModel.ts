@@ -7,12 +7,17 @@ import { isNone, NO_DELAY } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
-import { waitQuantile, withAppends, type ElectionRules } from '../../shared/systems/elections';
+import {
+  heartbeatsOnly,
+  waitQuantile,
+  withAppends,
+  type ElectionRules,
+} from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { oneWay, type Path } from './heartbeatPath';
 import { holdNothing } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
-import { perRules, sharedSilences, type LinkSilences } from './linkSilences';
+import { sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY } from './stallModel';
 
@@ -93,9 +98,16 @@ export class SpuriousModel {
    * @param newTermsPerDay rate of new terms from other causes, such as restarts; Infinity gives the rate at a term's
    * start
    */
-  rate(given: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
+  rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
-    const rules = sharedWithAppends(given);
+    if (rules.appends === undefined) return this.#rateOfOneStream(rules, newTermsPerDay);
+    // Heartbeats have a connection of their own. An election needs both streams to be silent, so each gives a bound.
+    const byAppends = this.#rateOfOneStream(withAppends(rules), newTermsPerDay);
+    const byHeartbeats = this.#rateOfOneStream(heartbeatsOnly(rules), newTermsPerDay);
+    return byAppends.perDay < byHeartbeats.perDay ? byAppends : byHeartbeats;
+  }
+
+  #rateOfOneStream(rules: ElectionRules, newTermsPerDay: number): SpuriousRate {
     const { network, held } = this.#amongLeaders(rules, newTermsPerDay);
     const syncs = { perDay: writesPerDay(this.#environment), duration: this.#environment.persist };
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? syncs : undefined];
@@ -243,9 +255,6 @@ export class SpuriousModel {
     return Math.max(perDay, spuriousShare / meanTermDays);
   }
 }
-
-/** Returns the same object for the same rules, by which links share their results. */
-const sharedWithAppends = perRules(withAppends);
 
 /** Only the built-in nodes talk over UDP. */
 const isBuiltIn = ({ retransmits }: ElectionRules): boolean => retransmits !== true;

@@ -1,7 +1,6 @@
 import { medianOf } from '../delays/delayTail';
 import { decidingLink, hasEqualLinks } from '../delays/places';
 import { majorityOf } from '../basics/ids';
-import type { CauseName } from '../predict/causes';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import { inMs as ms, whyNoElection } from './noElection';
 import { usualHeartbeatMs, type ClusterSettings } from './settings';
@@ -130,7 +129,7 @@ export function remarksOn(
  */
 export function splitCauseRemark(
   s: ClusterSettings,
-  causes: readonly CauseName[],
+  causes: readonly ('network' | 'disk' | 'stalls')[],
   roundTripMs: number | null,
 ): Remark | null {
   const note = (brief: string, text: string): Remark => ({ level: 'note', brief, text });

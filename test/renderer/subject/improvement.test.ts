@@ -88,7 +88,7 @@ it('the range does not wait for the changes, which are tried only once it is kno
 });
 
 function deferred() {
-  let resolve = () => undefined as void;
-  const promise = new Promise<void>((done) => (resolve = done));
+  let resolve;
+  const promise = new Promise((done) => (resolve = done));
   return { promise, resolve };
 }

@@ -77,6 +77,11 @@ it.each<[Given, number]>([
     expect(survivesPauseMs(heartbeatsOnly(advised.setting.elections))).toBeGreaterThan(stall.ms);
 });
 
+it('AppendEntries that are late on a slow link add no elections, as heartbeats have their own connection', () => {
+  const given = { present: 'performance_multiplier = 2', latency: delay('lognormal:60:0.8') };
+  expect(systemAdvice(requestFor('vault', given)).verdict).toBe('keep');
+});
+
 it('a CommitTimeout stays in the advised text, and one without a value is named but not refused', () => {
   const adviceWith = (value: string) =>
     systemAdvice(requestFor('hashicorp-raft', { present: `${LONG}\ncfg.CommitTimeout = ${value}` }));
