@@ -92,7 +92,7 @@ export const HASHICORP_NOTE =
 
 /** @param every the interval of the AppendEntries, such as "50–100 ms" */
 export const appendsNote = (every: string): string =>
-  `Besides heartbeats, even an idle leader sends AppendEntries every ${every} (CommitTimeout). The figures count them. They can wait behind a follower’s disk, so timeouts are chosen for heartbeats alone.`;
+  `Besides heartbeats, even an idle leader sends AppendEntries every ${every} (CommitTimeout). The figures count them. They can wait behind a follower’s disk, so the advice must hold on heartbeats alone.`;
 
 /** Model of hashicorp/raft, used by Consul, Nomad and Vault. Parses Go durations and writes whole milliseconds. */
 export const hashicorpRaft = defineSystem<HashicorpKeys>({

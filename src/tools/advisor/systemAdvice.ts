@@ -85,13 +85,10 @@ function findingWith(acceptedRisk: AcceptedRisk, request: SystemRequest): Findin
   const { system, setting, isAssumed, origin, mixed, unused, isDefaultInDoubt, unsetVariables } =
     configuration;
   const judge = new SystemJudge(request, mixed?.weakest ?? setting, acceptedRisk);
-  const presentBy = (by: SystemJudge): JudgedSetting => (mixed ? by.judgeMixed(mixed) : by.judge(setting));
-  const { byHeartbeats } = judge;
-  const present = presentBy(judge);
-  const best = bestSetting(system, setting, byHeartbeats);
+  const present = mixed ? judge.judgeMixed(mixed) : judge.judge(setting);
+  const best = bestSetting(system, setting, judge.byHeartbeats);
   // The shortest setting on every server is a change only if that mends a goal which the mix misses.
-  const isKept =
-    best === setting && (presentBy(byHeartbeats).point.feasible || !byHeartbeats.judge(best).point.feasible);
+  const isKept = best === setting && (present.point.feasible || !judge.judge(best).point.feasible);
   return {
     system,
     origin,

@@ -284,6 +284,7 @@ export class SystemJudge {
       feasible:
         this.survivesPause(setting) &&
         this.survivesFailureCases(setting) &&
+        !this.reliesOnAppends(setting) &&
         GOAL_NAMES.every((name) => verdictOn(this.goal, name, outlook, verified) !== 'fails'),
     };
     const judged = { setting, point, verified, lostTermRate: counts.withLostTerm / counts.crashes };

@@ -1,12 +1,12 @@
 import {
   boundsInWords,
-  capitalised,
   count,
   duration,
   inSeries,
   interval,
   percent,
   perDay,
+  rangeInWords,
   threeDigits,
 } from '../../shared/basics/format';
 import {
@@ -30,7 +30,7 @@ import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
 import { mainCause, modeledCause, SAME_SETTINGS } from './causes';
 import { namesOf } from './configuration/mixedSettings';
 import { slowDiskWarning } from './slowDisk';
-import { hasUnmodeledSlowDisk, relianceOnAppends, type Finding } from './warnings';
+import { hasUnmodeledSlowDisk, type Finding } from './warnings';
 
 type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'> & {
   /** Whether the only advice is to make the servers' settings equal. */
@@ -258,20 +258,24 @@ function infeasible(finding: Finding): Explained {
     ...problemsOf(finding),
     system.needs === null ? `${system.name} has no timeout settings.` : limitOf(finding),
   ];
-  if (judge.isStable(present.setting)) {
+  const { byHeartbeats } = judge;
+  if (byHeartbeats.isStable(present.setting)) {
     return {
       verdict: 'relax-goals',
       headline: 'No setting meets the goals: keep your settings, and relax a goal',
       why,
     };
   }
-  const instability = onlyInstability(finding);
+  const unstable = judge.reliesOnAppends(present.setting)
+    ? { ...finding, judge: byHeartbeats, present: byHeartbeats.judge(present.setting) }
+    : finding;
+  const instability = onlyInstability(unstable);
   if (instability !== undefined && system.needs !== null) {
     const aim = `to keep a stable leader ${failureCasesInWords([instability])}`;
     const headline = `No setting meets the goals: relax a goal, and raise the timeouts ${aim}`;
     return { verdict: 'relax-goals', headline, why };
   }
-  const { verdict, headline, assumption } = mainCause(finding);
+  const { verdict, headline, assumption } = mainCause(unstable);
   const proviso = assumption === undefined ? '' : ` with ${assumption}`;
   return { verdict, headline: `${headline}: no setting meets the goals${proviso}`, why };
 }
@@ -293,6 +297,18 @@ function limitOf({ system, present, judge: { byHeartbeats: judge } }: Finding): 
   return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 
+/** Returns a sentence if the present setting is stable, but would not be on heartbeats alone. */
+function relianceOnAppends({ judge, present: { setting } }: Finding, subject: string): string[] {
+  const { appends, heartbeatMs } = setting.elections;
+  if (appends === undefined || !judge.reliesOnAppends(setting)) return [];
+  const every = rangeInWords({ minMs: appends.intervalMs, maxMs: 2 * appends.intervalMs });
+  const pauseMs = judge.byHeartbeats.survivesPauseMs(setting.elections);
+  const pause = pauseMs > 0 ? `: they cover a pause of ${duration(pauseMs)}` : '';
+  return [
+    `With ${subject}, the leader is stable only thanks to the AppendEntries that it sends every ${every}, which can wait behind a follower’s disk. Heartbeats alone, about every ${duration(heartbeatMs)}, would not suffice with these inputs${pause}.`,
+  ];
+}
+
 function problemsOf(finding: Finding): readonly string[] {
   const { present, isAssumed, judge } = finding;
   const { goal, request } = judge;
@@ -300,8 +316,7 @@ function problemsOf(finding: Finding): readonly string[] {
   const subject = isAssumed ? 'the defaults' : 'your settings';
   if (feasible) {
     return [
-      relianceOnAppends(judge, present.setting, `${capitalised(subject)} are`) ??
-        'Your election timeout is under a second. No goal requires that, and no observation shows that it is stable.',
+      'Your election timeout is under a second. No goal requires that, and no observation shows that it is stable.',
     ];
   }
   const { spurious, p99DowntimeMs } = outlook;
@@ -313,6 +328,7 @@ function problemsOf(finding: Finding): readonly string[] {
     ...(instability === undefined
       ? []
       : [`The timeouts are too short: ${whyUnstable(instability, subject)}.`]),
+    ...relianceOnAppends(finding, subject),
     ...(judge.survivesPause(present.setting)
       ? []
       : [`With ${subject}, a stall of ${duration(judge.pauseMs)} can cause an election.`]),

@@ -1,12 +1,4 @@
-import {
-  capitalised,
-  count,
-  duration,
-  percent,
-  percentTick,
-  perDay,
-  rangeInWords,
-} from '../../shared/basics/format';
+import { capitalised, count, duration, percent, percentTick, perDay } from '../../shared/basics/format';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { longerThan } from '../../shared/delays/delayTail';
 import { siteLossWarning } from '../../shared/delays/siteLoss';
@@ -18,7 +10,7 @@ import { failureCasesInWords } from '../../shared/predict/failureCase';
 import { areAssumed } from '../../shared/predict/inputSources';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import { diskCanDepose, type ElectionRules } from '../../shared/systems/elections';
-import type { Configuration, RaftSystem, SystemSetting } from '../../shared/systems/system';
+import type { Configuration, RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import type { UnusedTimeouts } from './configuration/unusedTimeouts';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
@@ -51,7 +43,6 @@ export function warningsOf(found: Finding): readonly string[] {
     givenUp,
     unreadTimeouts,
     belowDefault,
-    ({ judge, advised }: Finding) => relianceOnAppends(judge, advised.setting, 'This setting is'),
     ({ judge }: Finding) => slowDiskWarning(judge.request),
     ({ judge }: Finding) => linkWarnings(judge.request),
     episode,
@@ -84,24 +75,6 @@ function underPacketLoss({ system, judge, advised: { setting } }: Finding): stri
   const when = capitalised(failureCasesInWords([instability]));
   const remedy = safe === undefined ? '' : ` To rule them out, use ${safe.inShort}.`;
   return `${when}, the packet loss of ${percentTick(judge.request.environment.loss)} may cause spurious elections: ${perDay(instability.spuriousPerDay)} with ${setting.inShort}. That is an upper estimate, as TCP often recovers sooner than modelled.${remedy}`;
-}
-
-/**
- * Says that a setting would be unstable on heartbeats alone. Null if it would not, or is unstable anyway.
- *
- * @param subject the sentence's subject and verb, such as "The defaults are"
- */
-export function relianceOnAppends(
-  judge: SystemJudge,
-  setting: SystemSetting,
-  subject: string,
-): string | null {
-  const { appends, heartbeatMs } = setting.elections;
-  if (appends === undefined || !judge.reliesOnAppends(setting)) return null;
-  const every = rangeInWords({ minMs: appends.intervalMs, maxMs: 2 * appends.intervalMs });
-  const pauseMs = judge.byHeartbeats.survivesPauseMs(setting.elections);
-  const pause = pauseMs > 0 ? `: they cover a pause of ${duration(pauseMs)}` : '';
-  return `${subject} stable only thanks to the AppendEntries that the leader sends every ${every}, which can wait behind a follower’s disk. Heartbeats alone, about every ${duration(heartbeatMs)}, would not suffice with these inputs${pause}.`;
 }
 
 function unreadTimeouts({ isAssumed, unused, present, advised }: Finding): string | null {

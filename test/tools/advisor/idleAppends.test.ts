@@ -82,6 +82,17 @@ it('AppendEntries that are late on a slow link add no elections, as heartbeats h
   expect(systemAdvice(requestFor('vault', given)).verdict).toBe('keep');
 });
 
+it.each(['performance_multiplier = 1', 'performance_multiplier = 2'])(
+  'a downtime goal that only AppendEntries would allow is not met from %s',
+  (present) => {
+    const advice = systemAdvice(
+      requestFor('vault', { present, stall: delay('800'), goal: { p99DowntimeMs: 6000 } }),
+    );
+    expect(advice).toMatchObject({ verdict: 'fix-stalls', change: [] });
+    expect(advice.why.join()).toContain('stable with these inputs on heartbeats alone');
+  },
+);
+
 it('a CommitTimeout stays in the advised text, and one without a value is named but not refused', () => {
   const adviceWith = (value: string) =>
     systemAdvice(requestFor('hashicorp-raft', { present: `${LONG}\ncfg.CommitTimeout = ${value}` }));
