@@ -157,6 +157,11 @@ header > :deep(.enlarge) {
   text-align: center;
 }
 
+.main:has(.long) {
+  height: auto;
+  min-height: 50px;
+}
+
 .main :deep(.button) {
   height: auto;
   min-height: 32px;
