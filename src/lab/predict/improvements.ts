@@ -147,7 +147,8 @@ export function improvementsFor(
     const recommended = withShownFigures(point, withChange(cluster, change), limited);
     const isMet = (name: GoalName): boolean => meets(goal, name, recommended.outlook);
     const keepsGoals = GOAL_NAMES.every((name) => isMet(name) || !meets(goal, name, advised.outlook));
-    if (keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended)))
+    const elects = recommended.outlook.p99DowntimeMs !== null;
+    if (elects && keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended)))
       offered.push({ change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } });
   }
   return offered;

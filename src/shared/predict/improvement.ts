@@ -1,5 +1,5 @@
 import { unreachable } from '../basics/errors';
-import { duration, inSeries, rangeInWords } from '../basics/format';
+import { duration, inSeries, rangeInWords, UNKNOWN } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
 import type { AdvicePoint } from './advice';
@@ -76,7 +76,7 @@ export function improvementInWords(
   const { action, price } = changeInWords(change);
   const [from, to] = [advised.outlook, recommended.outlook];
   const falls = (before: string, after: string): string =>
-    length === 'full' ? `from ${before} to ${after}` : `to ${after}`;
+    length === 'full' && before !== UNKNOWN ? `from ${before} to ${after}` : `to ${after}`;
   const splitsMoreThan = (a: number, b: number): boolean => a > SAME_P99 * b + NEGLIGIBLE_SPLITS;
   const [fromMs, toMs] = [from.p99DowntimeMs ?? Infinity, to.p99DowntimeMs ?? Infinity];
   const p99 = length === 'full' ? 'p99 downtime' : 'p99';
