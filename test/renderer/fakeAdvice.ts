@@ -65,6 +65,7 @@ export function fakeAdvice(request: AdviceRequest): Advice {
       { instead: 'p99 downtime up to 10 ms', point: null },
     ],
     caveats: {},
+    improvements: [],
     verified: {
       elections: 5000,
       p50DowntimeMs: recommended.outlook.p50DowntimeMs,

@@ -8,12 +8,14 @@ import {
   meets,
   timeoutsOf,
   type AdvicePoint,
+  type Change,
   type GoalName,
+  type Improvement,
 } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
 import type { CauseName } from '../../shared/predict/causes';
 import type { ClusterDescription } from '../../shared/predict/description';
-import { withChange, type Change, type Improvement, type WhatHelps } from '../../shared/predict/improvement';
+import { withChange, type WhatHelps } from '../../shared/predict/improvement';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';

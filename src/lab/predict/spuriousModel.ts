@@ -101,8 +101,9 @@ export class SpuriousModel {
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
     if (rules.appends === undefined) return this.#rateOfOneStream(rules, newTermsPerDay);
-    // Heartbeats have a connection of their own. An election needs both streams to be silent, so each gives a bound.
     const byAppends = this.#rateOfOneStream(withAppends(rules), newTermsPerDay);
+    if (rules.appends.holdLease) return byAppends;
+    // Heartbeats have a connection of their own. An election needs both streams to be silent, so each gives a bound.
     const byHeartbeats = this.#rateOfOneStream(heartbeatsOnly(rules), newTermsPerDay);
     return byAppends.perDay < byHeartbeats.perDay ? byAppends : byHeartbeats;
   }

@@ -10,7 +10,6 @@ import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } fr
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 import type { FailureCase } from './failureCase';
-import type { Improvement } from './improvement';
 import type { RateCaveats } from './rateCaveats';
 
 /** The goals that recommended timeouts must meet. Each limit is the highest acceptable value. */
@@ -284,6 +283,20 @@ export interface Recommendation {
   readonly warnings: readonly string[];
   /** Sentences that explain the choice of minimum timeout, heartbeat interval and range width. */
   readonly why: readonly string[];
+}
+
+/** A single change to a cluster, other than its timeouts. */
+export type Change =
+  | { readonly kind: 'pre-vote' }
+  /** `site` is that of the added node, in a cluster with sites. */
+  | { readonly kind: 'voter'; readonly nodes: number; readonly site?: string }
+  | { readonly kind: 'disk'; readonly writeMs: number };
+
+/** A change that is clearly better than the recommended range alone. */
+export interface Improvement {
+  readonly change: Change;
+  /** The setting that is recommended for the changed cluster, with its figures. */
+  readonly recommended: AdvicePoint;
 }
 
 /** A recommendation with the confidence intervals of its figures. `recommended.feasible` is false if one misses a goal. */

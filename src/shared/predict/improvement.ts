@@ -2,25 +2,11 @@ import { unreachable } from '../basics/errors';
 import { duration, inSeries, rangeInWords, UNKNOWN } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
-import type { AdvicePoint } from './advice';
+import type { AdvicePoint, Change, Improvement } from './advice';
 import { settingInWords } from './adviceFigures';
 import type { CauseName } from './causes';
 import { splitVotesInWords } from './predictedRate';
 import { isSameSetting } from './sameSetting';
-
-/** A single change to a cluster, other than its timeouts. */
-export type Change =
-  | { readonly kind: 'pre-vote' }
-  /** `site` is that of the added node, in a cluster with sites. */
-  | { readonly kind: 'voter'; readonly nodes: number; readonly site?: string }
-  | { readonly kind: 'disk'; readonly writeMs: number };
-
-/** A change that is clearly better than the recommended range alone. */
-export interface Improvement {
-  readonly change: Change;
-  /** The setting that is recommended for the changed cluster, with its figures. */
-  readonly recommended: AdvicePoint;
-}
 
 /** What the Live screen asks for once it has its range. */
 export interface WhatHelps {

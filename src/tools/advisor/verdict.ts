@@ -293,8 +293,9 @@ function limitOf({ system, present, judge: { byHeartbeats: judge } }: Finding): 
   const which =
     shortest === candidates[0]
       ? `within the limits of ${system.name}`
-      : `that is stable with these inputs${shortest.elections.appends ? ' on heartbeats alone' : ''}${lossy ? `, also ${failureCasesInWords([lossy])},` : ''}`;
-  return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
+      : `that is stable with these inputs${lossy ? `, also ${failureCasesInWords([lossy])},` : ''}`;
+  const subject = shortest.elections.appends && shorter ? 'On heartbeats alone, the' : 'The';
+  return `${subject} shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 
 /** Returns a sentence if the present setting is stable, but would not be on heartbeats alone. */

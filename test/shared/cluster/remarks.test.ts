@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { latenessRemark, remarksOn } from '../../../src/shared/cluster/remarks';
+import { latenessRemark, remarksOn, splitCauseRemark } from '../../../src/shared/cluster/remarks';
 
 const paper: ClusterSettings = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 15 } };
 const texts = (s: Partial<ClusterSettings>, roundTripMs: number | null = null) =>
@@ -46,25 +46,6 @@ describe('advice on legal settings', () => {
     ]);
   });
 
-  it('explains why localhost shows no split votes, from the measured round trip where there is one', () => {
-    const local = { latency: { kind: 'fixed', ms: 0 } } as const;
-    expect(texts(local)).toEqual([
-      'note: Loopback takes about 0.05 ms: the network alone causes almost no split votes. Add latency or narrow the range.',
-    ]);
-    expect(texts(local, 0.24)[0]).toContain('Loopback takes about 0.12 ms');
-  });
-
-  it('names the disk on a fast network only if a write takes longer than a message', () => {
-    const noteWith = (ms) => texts({ latency: { kind: 'fixed', ms: 0.3 }, persist: { kind: 'fixed', ms } });
-    expect(noteWith(12)).toEqual([expect.stringContaining('12 ms for the disk and 0.3 ms for the network')]);
-    expect(noteWith(0.1)).toEqual([expect.stringContaining('latency alone causes few split votes')]);
-  });
-
-  it('calls a write time assumed unless it is stated', () => {
-    const [note] = remarksOn({ ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 0.3 } }, null, 1);
-    expect(note.text).toContain('waits an assumed 1 ms for the disk');
-  });
-
   it('notes that an even cluster survives no more crashes than one node fewer', () => {
     expect(texts({ nodes: 4 })[0]).toBe('note: 4 nodes tolerate 1 crash, the same as 3.');
     expect(texts({ nodes: 2 })[0]).toBe('note: 2 nodes tolerate 0 crashes, the same as 1.');
@@ -74,6 +55,29 @@ describe('advice on legal settings', () => {
     expect(texts({ nodes: 1, heartbeatMs: 500, electionTimeoutMaxMs: 150 })).toEqual([
       'note: A single node is its own majority, so it becomes leader immediately.',
     ]);
+  });
+});
+
+describe('the remark on what splits the votes', () => {
+  const at = (ms, others = {}) => ({ ...paper, latency: { kind: 'fixed', ms } as const, ...others });
+  const persist = { kind: 'fixed', ms: 12 };
+
+  it('explains why localhost shows no split votes, from the measured round trip where there is one', () => {
+    expect(splitCauseRemark(at(0), [], null)?.text).toBe(
+      'Loopback takes about 0.05 ms: the network alone causes almost no split votes. Add latency or narrow the range.',
+    );
+    expect(splitCauseRemark(at(0), [], 0.24)?.text).toContain('Loopback takes about 0.12 ms');
+  });
+
+  it.each([
+    [at(0.3, { persist }), ['disk'], 'The disk decides the split votes.'],
+    [at(2, { persist }), ['disk'], 'The disk decides the split votes.'],
+    [at(0.3), ['disk'], 'The assumed disk decides.'],
+    [at(0.3, { persist }), ['network'], 'This latency splits few votes.'],
+    [at(2, { persist }), ['disk', 'network'], 'Disk and network both split votes.'],
+    [at(15), ['network'], undefined],
+  ] as const)('names the disk only if it is a cause: %#', (settings, causes, brief) => {
+    expect(splitCauseRemark(settings, causes, null)?.brief).toBe(brief);
   });
 });
 

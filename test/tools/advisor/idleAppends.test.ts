@@ -89,7 +89,7 @@ it.each(['performance_multiplier = 1', 'performance_multiplier = 2'])(
       requestFor('vault', { present, stall: delay('800'), goal: { p99DowntimeMs: 6000 } }),
     );
     expect(advice).toMatchObject({ verdict: 'fix-stalls', change: [] });
-    expect(advice.why.join()).toContain('stable with these inputs on heartbeats alone');
+    expect(advice.why.join()).toContain('On heartbeats alone, the shortest timeout that is stable');
   },
 );
 

@@ -283,7 +283,7 @@ describe('advice for servers that differ', () => {
       goal: { p99DowntimeMs: 3000 },
     });
     expect([headline, present.point.feasible]).toEqual([
-      'Give every server the same settings: election-timeout 1000 ms, heartbeat-interval 100 ms',
+      'Give every server the same settings: election-timeout 1000 ms (default), heartbeat-interval 100 ms (default)',
       false,
     ]);
     expect(change.map(({ setting }) => timeoutOf(setting))).toEqual([1000]);

@@ -5,7 +5,7 @@ import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
-import { ASSUMED_STALLS, type Advice, type Recommendation } from '../../../shared/predict/advice';
+import { ASSUMED_STALLS, type Improvement, type Recommendation } from '../../../shared/predict/advice';
 import type { EveryField } from '../../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
 import {
@@ -60,7 +60,7 @@ interface Asked extends PredictQuestion {
   /** The keys of the flags that were given. */
   readonly typed: ReadonlySet<string>;
   readonly caveats: RateCaveats;
-  readonly improvements: Advice['improvements'];
+  readonly improvements: readonly Improvement[];
   /** How the simulated load differs from the stated one, if it does. */
   readonly loadCaveats: readonly string[];
   /** The warning on these timeouts, and its remedy, if any. */
