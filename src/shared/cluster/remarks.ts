@@ -19,12 +19,11 @@ export interface Remark {
 export const LOOPBACK_ONE_WAY_MS = 0.05;
 /** A range narrower than this many one-way delays gets a warning. The thesis (§9.3) advises about ten. */
 const RANGE_TOO_NARROW_IN_DELAYS = 8;
-/** Range width, in one-way delays, above which split votes are too rare to appear in a hundred crashes. */
-const RANGE_SHOWS_NO_SPLITS_IN_DELAYS = 200;
 
 const voteMsOf = (oneWayMs: number, writeMs: number): number => 2 * (oneWayMs + writeMs);
 
-function oneWayMsOf(s: ClusterSettings, roundTripMs: number | null): number {
+/** Returns the one-way delay that decides elections. @param roundTripMs see `remarksOn` */
+export function oneWayMsOf(s: ClusterSettings, roundTripMs: number | null): number {
   const addedMs = medianOf(decidingLink(s));
   return addedMs > 0 ? addedMs : Math.max((roundTripMs ?? 0) / 2, LOOPBACK_ONE_WAY_MS);
 }
@@ -119,41 +118,6 @@ export function remarksOn(
       text: 'A single node is its own majority, so it becomes leader immediately.',
     });
   return remarks;
-}
-
-/**
- * Says whether the disk or the network splits the votes. Null if the network does and is not fast, as users expect.
- *
- * @param causes the inputs without which most split votes vanish
- * @param roundTripMs see `remarksOn`
- */
-export function splitCauseRemark(
-  s: ClusterSettings,
-  causes: readonly ('network' | 'disk' | 'stalls')[],
-  roundTripMs: number | null,
-): Remark | null {
-  const note = (brief: string, text: string): Remark => ({ level: 'note', brief, text });
-  const oneWayMs = oneWayMsOf(s, roundTripMs);
-  if (causes.includes('disk')) {
-    const disk = s.persist ? 'disk' : 'assumed disk';
-    return causes.includes('network')
-      ? note(
-          'Disk and network both split votes.',
-          `Most split votes would remain without either the ${disk}’s writes or the network’s delays, and vanish only without both.`,
-        )
-      : note(
-          s.persist ? 'The disk decides the split votes.' : 'The assumed disk decides.',
-          `Most split votes would vanish without the wait for the ${disk}, which matters more than the latency of ${ms(oneWayMs)}.`,
-        );
-  }
-  const widthInDelays = (s.electionTimeoutMaxMs - s.electionTimeoutMinMs) / oneWayMs;
-  if (widthInDelays < RANGE_SHOWS_NO_SPLITS_IN_DELAYS) return null;
-  return note(
-    'This latency splits few votes.',
-    medianOf(decidingLink(s)) > 0
-      ? 'The range is over 200 × the latency: latency alone causes few split votes.'
-      : `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`,
-  );
 }
 
 /** Timer lateness, as a fraction of the minimum election timeout, at which healthy leaders get deposed. */

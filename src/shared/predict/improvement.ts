@@ -8,9 +8,9 @@ import type { CauseName } from './causes';
 import { splitVotesInWords } from './predictedRate';
 import { isSameSetting } from './sameSetting';
 
-/** What the Live screen asks for once it has its range. */
+/** The changes that would help a cluster beyond its recommended range, and the causes of its split votes. */
 export interface WhatHelps {
-  /** The best first. */
+  /** The improvements, best first. */
   readonly improvements: readonly Improvement[];
   /** The inputs without which the current range would mostly split no votes. Empty if it splits too few to tell. */
   readonly splitCauses: readonly CauseName[];

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { latenessRemark, remarksOn, splitCauseRemark } from '../../../src/shared/cluster/remarks';
+import { latenessRemark, remarksOn } from '../../../src/shared/cluster/remarks';
+import { splitCauseRemark } from '../../../src/shared/predict/splitCause';
 
 const paper: ClusterSettings = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 15 } };
 const texts = (s: Partial<ClusterSettings>, roundTripMs: number | null = null) =>

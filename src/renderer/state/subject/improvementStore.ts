@@ -58,7 +58,7 @@ export const useImprovementStore = defineStore('improvement', () => {
   return {
     best,
     apply,
-    /** Null while pending. The causes stay while only the timeouts change. */
+    /** The causes of split votes, or null while pending. They stay while only the timeouts change. */
     splitCauses: computed(() => answer.recent.value?.splitCauses ?? null),
     isComplete: computed(() => answer.isComplete.value || recommendation.whyNone !== null),
   };

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { splitCauseRemark, type Remark } from '../../../shared/cluster/remarks';
+import type { Remark } from '../../../shared/cluster/remarks';
+import { splitCauseRemark } from '../../../shared/predict/splitCause';
 import { SYSTEMS } from '../../../shared/systems';
 import { plural } from '../../basics/format';
 import { useImprovementStore } from '../../state/subject/improvementStore';
