@@ -1,9 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { buildBaseline } from './commandCost';
-import { atMost, quantile, told, type Figure } from './figure';
-import { delay, ROOT } from './lab';
+import { againstBaseline, type Times } from './againstBaseline';
+import type { Figure } from './figure';
+import { delay } from './lab';
 import { enter, onLive, timeMs, untilText } from './onLive';
 
 /** Version 0.7.0. */
@@ -11,31 +8,10 @@ const BASELINE = '8b60fd7f';
 const ROUNDS = 3;
 /** Time for the previous predictions to end, ms. */
 const SETTLE_MS = 7000;
-const MOMENTS = ['the first leader', 'a new minimum', 'a new latency'] as const;
-type Times = Record<(typeof MOMENTS)[number], number>;
 
 /** Compares the time until Live shows its curves with that of version 0.7.0, in alternating starts. */
-export async function curves(): Promise<Figure[]> {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
-  try {
-    const baseline = await buildBaseline(folder, BASELINE);
-    const rounds: { theirs: Times; ours: Times }[] = [];
-    for (let round = 0; round < ROUNDS; round++)
-      rounds.push({ theirs: await timesOf(baseline), ours: await timesOf(ROOT) });
-    return MOMENTS.flatMap((moment) => {
-      const medianMs = (whose: 'ours' | 'theirs'): number =>
-        quantile(
-          rounds.map((round) => round[whose][moment]),
-          0.5,
-        );
-      return [
-        atMost(`curves after ${moment} ÷ ${BASELINE}`, medianMs('ours') / medianMs('theirs'), 0.5, '×'),
-        told('  in ms', `${medianMs('ours').toFixed(0)} ÷ ${medianMs('theirs').toFixed(0)}`),
-      ];
-    });
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+export function curves(): Promise<Figure[]> {
+  return againstBaseline({ commit: BASELINE, rounds: ROUNDS, limit: 0.5 }, timesOf);
 }
 
 function timesOf(root: string): Promise<Times> {
@@ -47,9 +23,11 @@ function timesOf(root: string): Promise<Times> {
       return timeMs(until);
     };
     return {
-      'the first leader': await timeMs(untilDrawn),
-      'a new minimum': await afterEdit(/^from/, 170, () => untilText(page, '.curve', 'a minimum of 170 ms')),
-      'a new latency': await afterEdit(/^Latency/, 12, untilDrawn),
+      'curves after the first leader': await timeMs(untilDrawn),
+      'curves after a new minimum': await afterEdit(/^from/, 170, () =>
+        untilText(page, '.curve', 'a minimum of 170 ms'),
+      ),
+      'curves after a new latency': await afterEdit(/^Latency/, 12, untilDrawn),
     };
   });
 }
