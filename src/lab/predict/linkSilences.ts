@@ -93,9 +93,13 @@ export class LinkSilences {
       heldReplies(this.answers.datagram(), { perSecond, duration }, heartbeatMs, waitQuantile(patience, 0)),
   );
 
-  /** Returns the probability that a new leader has no reply within `patienceMs`. None precedes the follower's write. */
-  unanswered(heartbeatMs: number, patienceMs: number, writes: Path['arrivals']): number {
-    const { loss, longerThan } = this.answers.datagram();
+  /**
+   * Returns the probability that a new leader has no reply within `patienceMs`. None precedes the follower's write. Over
+   * TCP only the link's delay counts, as `replies` covers retransmissions.
+   */
+  unanswered(rules: ElectionRules, patienceMs: number, writes: Path['arrivals']): number {
+    const { heartbeatMs } = rules;
+    const { loss, longerThan } = this.answers.causes(rules).at(-1) ?? this.answers.datagram();
     const after = (writeMs: number): number => {
       let chance = 1;
       for (let sentMs = 0; sentMs <= patienceMs && chance > NEGLIGIBLE; sentMs += heartbeatMs)

@@ -130,7 +130,9 @@ export class SpuriousModel {
       const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
       const silences = sum(timings.map((late) => late.chance * this.#networkPerDay(late.rules, followers)));
       const network = this.#withFailedStarts(rules, followers, silences, NO_WRITES);
-      const withWrites = this.#withFailedStarts(rules, followers, silences, this.#writes());
+      const withWrites = isBuiltIn(rules)
+        ? this.#withFailedStarts(rules, followers, silences, this.#writes())
+        : network;
       const held = this.#heldPerDay(rules, followers) + Math.max(0, withWrites - network);
       const isPreferred = nodes.some((node) => preferred.includes(node));
       return { network, held, isPreferred, time: wins / (1 + (network + held) / newTermsPerDay) };
@@ -235,8 +237,8 @@ export class SpuriousModel {
 
   /**
    * Adds to `perDay` the elections caused by new leaders failing their first quorum check. No replies are in flight
-   * when a term starts, and none is sent before the leader's first entry is written. So a built-in leader often fails
-   * that check if a round trip and a write take nearly the minimum timeout. Leaders that follow a restart count too.
+   * when a term starts, and a built-in node sends none before the leader's first entry is written. So a leader often
+   * fails that check if its first replies take nearly as long as it waits. Leaders that follow a restart count too.
    */
   #withFailedStarts(
     rules: ElectionRules,
@@ -244,10 +246,10 @@ export class SpuriousModel {
     perDay: number,
     writes: Path['arrivals'],
   ): number {
-    const { heartbeatMs, stepsDown } = rules;
-    if (stepsDown === null || !isBuiltIn(rules)) return perDay;
+    const { stepsDown } = rules;
+    if (stepsDown === null) return perDay;
     const patienceMs = waitQuantile(stepsDown, 0);
-    const unanswered = eachOf(followers, ({ link }) => link.unanswered(heartbeatMs, patienceMs, writes));
+    const unanswered = eachOf(followers, ({ link }) => link.unanswered(rules, patienceMs, writes));
     const fails = atLeast(this.#tooMany, unanswered);
     if (fails === 0) return perDay;
     const endsPerDay = perDay + NEW_TERMS_PER_DAY;

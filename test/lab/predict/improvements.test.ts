@@ -72,8 +72,11 @@ it('advise appends the changes to its JSON, and offers none that misses a goal w
   const advice = await jsonOf('advise --nodes 4 --latency 15');
   expect(Object.keys(advice).at(-1)).toBe('improvements');
   expect(advice.improvements.map(({ change }) => change)).toEqual([{ kind: 'voter', nodes: 5 }]);
-  const { out } = await raftLab('advise --nodes 4 --latency 15 --max-heartbeats 40');
-  expect(out).not.toMatch(/Use 5 nodes (at [\d–]+ ms )?to/);
+  const limited = await jsonOf('advise --nodes 4 --latency 15 --max-heartbeats 40');
+  expect(advice.improvements[0].recommended.outlook.heartbeatsPerSecond).toBeGreaterThan(40);
+  expect(limited.improvements.map(({ recommended }) => recommended.outlook.heartbeatsPerSecond)).toEqual([
+    40,
+  ]);
 });
 
 it.each(['--system etcd', '--trials 0', '--node-timeout A=150-200'])(

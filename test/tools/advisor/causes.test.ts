@@ -79,3 +79,10 @@ it('a lease that is shorter than any interval between messages is blamed on no i
   expect(why).toContain('The settings themselves cause these elections');
   expect(why).not.toContain('Measure the network');
 });
+
+it('a round trip that outlasts every possible lease is not kept, and is blamed on the network', () => {
+  const present = 'HeartbeatTimeout: 10s\nElectionTimeout: 10s\nLeaderLeaseTimeout: 10s';
+  const advice = systemAdvice(requestFor('hashicorp-raft', { present, latency: delay('6000') }));
+  expect(advice.headline).toBe('Fix the network first: no setting meets the goals');
+  expect(advice.present.point.outlook.spurious.network).toBeGreaterThan(1440);
+});
