@@ -6,11 +6,19 @@ import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
 import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
-import { caveats, curve, forecast, helps, predict, prefer, recommend } from '../lab/predict/predict';
+import {
+  caveats,
+  curve,
+  forecast,
+  helps,
+  predict,
+  prefer,
+  recommend,
+  stability,
+} from '../lab/predict/predict';
 import { PendingPredictions } from '../lab/predict/pendingPredictions';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { NO_FAULTS, predictedExperimentOf } from '../shared/pools/setup';
-import { stabilityOf } from '../lab/predict/stability';
 import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
 import { readRunReport } from '../lab/report/runReport';
@@ -28,6 +36,7 @@ import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
 import type { Spawner } from '../lab/spawn/spawner';
 import { exportSweepCell, openCell } from '../lab/sweep/exportCell';
 import {
+  countSweep,
   exportSweep,
   listSweeps,
   loadSweep,
@@ -217,8 +226,8 @@ export function labBackend({
         predictions.run((flag) => recommend(clusterQuestion(describeLive(settings), target), flag)),
       whatHelps: ({ settings, target }) =>
         predictions.run((flag) => helps(clusterQuestion(describeLive(settings), target), flag)),
-      prefer: (request) => predictions.run(() => prefer(request)),
-      stability: (cluster) => Promise.resolve(stabilityOf(describeLive(cluster))),
+      prefer: (request) => predictions.run((flag) => prefer(request, flag)),
+      stability: (cluster) => stability(describeLive(cluster)),
       forecast: ({ settings, system, faults }) =>
         predictions.run((flag) => forecast(describeLive({ ...settings, ...faults, system }), flag)),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
@@ -239,6 +248,7 @@ export function labBackend({
       shareSweeps: (choice) => machines.choose(choice),
       sweepQueueAddress: () => Promise.resolve(machines.queue),
       listSweeps: () => listSweeps(sweepsFolder),
+      countSweep: (sweepId) => countSweep(sweepsFolder, sweepId),
       loadSweepCell: (request) => loadSweepCell(sweepsFolder, request),
       exportSweepCell: async (request) =>
         files.offer(await exportSweepCell(sweepsFolder, request, makeCellReport), [request.sweepId]),

@@ -20,10 +20,16 @@ const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
     cancellable(flag, async () => (await import('../lab/predict/recommendRange')).recommendRange(question)),
   whatHelps: (question, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/improvements')).whatHelps(question)),
-  prefer: async (...args) => (await import('../lab/predict/preferLeaders')).settingsPreferring(...args),
+  prefer: ({ settings, nodes }, flag) =>
+    cancellable(flag, async () =>
+      (await import('../lab/predict/preferLeaders')).settingsPreferring(settings, nodes),
+    ),
   forecast: (cluster, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).forecastFor(cluster)),
-  risks: async (cluster, kind) => (await import('../lab/predict/forecast')).risksFor(cluster, kind),
+  risks: (cluster, kind, flag) =>
+    cancellable(flag, async () => (await import('../lab/predict/forecast')).risksFor(cluster, kind)),
+  stability: async (cluster) => (await import('../lab/predict/stability')).stabilityOf(cluster),
+  cellPrediction: async (...args) => (await import('../lab/predict/forecast')).cellPrediction(...args),
   caveats: (experiment, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).rateCaveatsIn(experiment)),
   curve: (request, flag) =>

@@ -88,6 +88,7 @@ export type LabFeatures = Pick<
   | 'exportPool'
   | 'exportComparison'
   | 'listSweeps'
+  | 'countSweep'
   | 'loadSweepCell'
   | 'relabelSweep'
   | 'exportSweep'

@@ -823,6 +823,7 @@ export class FakeLab implements LabApi {
   readonly sweepQueueAddress: LabApi['sweepQueueAddress'] = () => this.sweeps.sweepQueueAddress();
   readonly listSweeps: LabApi['listSweeps'] = () => this.sweeps.listSweeps();
   readonly loadSweep: LabApi['loadSweep'] = (sweepId) => this.sweeps.loadSweep(sweepId);
+  readonly countSweep: LabApi['countSweep'] = (sweepId) => this.sweeps.loadSweep(sweepId);
   readonly loadSweepCell: LabApi['loadSweepCell'] = (request) => this.sweeps.loadSweepCell(request);
   readonly relabelSweep: LabApi['relabelSweep'] = (change) => this.sweeps.relabelSweep(change);
   readonly deleteSweep: LabApi['deleteSweep'] = (sweepId) => this.sweeps.deleteSweep(sweepId);

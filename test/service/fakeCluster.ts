@@ -337,6 +337,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     relabelSweep: () => Promise.reject(new Error('not here')),
     listSweeps: () => Promise.resolve([]),
     restoreSweep: () => Promise.reject(new Error('no sweep')),
+    countSweep: () => Promise.reject(new Error('no sweep')),
     loadSweepCell: () => Promise.reject(new Error('no sweep')),
     exportSweepCell: () => Promise.reject(new Error('no sweep')),
     exportSweep: () => Promise.reject(new Error('no sweep')),

@@ -337,6 +337,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async countSweep(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async loadSweepCell(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

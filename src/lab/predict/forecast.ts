@@ -8,12 +8,13 @@ import type { RateCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks, Stability } from '../../shared/predict/stability';
 import { hasCoreOnlySetting } from '../../shared/predict/unpredicted';
 import { majorityOf } from '../../shared/basics/ids';
+import { expectedSpuriousPerDay } from './expectedSpurious';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
 import { jitterCaveat, rateCaveatsOf, ticksTogether } from './rateCaveats';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, shownFigures } from './shownFigures';
-import { stabilityOf } from './stability';
+import { stabilityIn, stabilityOf } from './stability';
 
 /** Simulated crashes that the rows of a table share, so that many of them still take only a few seconds. */
 const CRASHES = { inAll: 400_000, leastEach: 1000 };
@@ -58,6 +59,27 @@ export function risksFor(
 
 export function risksIn(experiment: Experiment, size = USUAL_SAMPLE): Stability & Risks {
   return risksFor(describeExperiment(experiment), experiment.kind, size);
+}
+
+/** What is predicted for a cell of a sweep, from its settings alone. */
+export interface CellPrediction {
+  /** Spurious elections per day without measured stalls, or null if the rate cannot be calculated. */
+  readonly spuriousPerDay: number | null;
+  readonly stability: Stability & Risks;
+}
+
+/** Predicted crashes that the cells of a sweep over ranges share. The sweep's first trial and its opening wait for them. */
+const CRASHES_OF_SWEEP = 60_000;
+
+/** @param rivals the number of cells in a sweep over ranges, or null in other sweeps, which need no predicted p99 */
+export function cellPrediction(experiment: Experiment, rivals: number | null): CellPrediction {
+  return {
+    spuriousPerDay: expectedSpuriousPerDay(experiment),
+    stability:
+      rivals === null
+        ? stabilityIn(experiment)
+        : risksIn(experiment, sampleForEachOf(rivals, CRASHES_OF_SWEEP)),
+  };
 }
 
 /** Predicts an experiment's split-vote rate with jitter and on separate ticks, where either matters. */

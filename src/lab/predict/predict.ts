@@ -9,15 +9,16 @@ import type { ClusterDescription } from '../../shared/predict/description';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { WhatHelps } from '../../shared/predict/improvement';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
-import type { Risks } from '../../shared/predict/stability';
+import type { Risks, Stability } from '../../shared/predict/stability';
 import type { CancelFlag } from './cancellation';
-import { forecastFor, rateCaveatsIn, risksFor } from './forecast';
+import { cellPrediction, forecastFor, rateCaveatsIn, risksFor, type CellPrediction } from './forecast';
 import { whatHelps } from './improvements';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
 import { settingsPreferring } from './preferLeaders';
 import { recommendRange } from './recommendRange';
+import { stabilityOf } from './stability';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
 export interface PredictCalls {
@@ -29,15 +30,19 @@ export interface PredictCalls {
   ): Prediction;
   recommend(question: RangeQuestion, flag?: CancelFlag): Recommendation;
   whatHelps(question: RangeQuestion, flag?: CancelFlag): WhatHelps;
-  prefer: typeof settingsPreferring;
+  prefer(request: PreferRequest, flag?: CancelFlag): ClusterSettings;
   forecast(cluster: ClusterDescription, flag?: CancelFlag): Forecast;
-  risks(cluster: ClusterDescription, kind: ExperimentKind): Risks;
+  risks(cluster: ClusterDescription, kind: ExperimentKind, flag?: CancelFlag): Risks;
+  stability: typeof stabilityOf;
+  cellPrediction: typeof cellPrediction;
   caveats(experiment: Experiment, flag?: CancelFlag): RateCaveats;
   curve(request: CurveRequest, flag?: CancelFlag): Promise<CurveLine>;
 }
 
 const entry = builtWorkerEntry();
 const thread = entry === null ? null : new WorkerThread<PredictCalls>(entry);
+/** Runs the brief predictions, which must neither wait for the searches on `thread` nor be cancelled with them. */
+const briefThread = entry === null ? null : new WorkerThread<PredictCalls>(entry);
 
 /**
  * Predicts leader crashes with these settings. Runs in a worker thread in a build, and in the current thread when run
@@ -68,10 +73,10 @@ export async function helps(question: RangeQuestion, flag?: CancelFlag): Promise
 }
 
 /** Runs `settingsPreferring` in the same thread as `predict`. */
-export async function prefer({ settings, nodes }: PreferRequest): Promise<ClusterSettings> {
+export async function prefer(request: PreferRequest, flag?: CancelFlag): Promise<ClusterSettings> {
   return thread === null
-    ? settingsPreferring(settings, nodes)
-    : thread.ask((calls) => calls.prefer(settings, nodes));
+    ? settingsPreferring(request.settings, request.nodes)
+    : thread.ask((calls) => calls.prefer(request, flag));
 }
 
 /** Runs `forecastFor` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
@@ -80,8 +85,12 @@ export async function forecast(cluster: ClusterDescription, flag?: CancelFlag): 
 }
 
 /** Runs `risksFor` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
-export async function risks(cluster: ClusterDescription, kind: ExperimentKind): Promise<Risks> {
-  return thread === null ? risksFor(cluster, kind) : thread.ask((calls) => calls.risks(cluster, kind));
+export async function risks(
+  cluster: ClusterDescription,
+  kind: ExperimentKind,
+  flag?: CancelFlag,
+): Promise<Risks> {
+  return thread === null ? risksFor(cluster, kind) : thread.ask((calls) => calls.risks(cluster, kind, flag));
 }
 
 /** Runs `rateCaveatsIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
@@ -92,4 +101,16 @@ export async function caveats(experiment: Experiment, flag?: CancelFlag): Promis
 /** Runs `predictCurve` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
 export async function curve(request: CurveRequest, flag?: CancelFlag): Promise<CurveLine> {
   return thread === null ? predictCurve(request) : thread.ask((calls) => calls.curve(request, flag));
+}
+
+/** Runs `stabilityOf`, which simulates a narrow range, in the thread for brief predictions. */
+export async function stability(cluster: ClusterDescription): Promise<Stability> {
+  return briefThread === null ? stabilityOf(cluster) : briefThread.ask((calls) => calls.stability(cluster));
+}
+
+/** Runs `cellPrediction` in the thread for brief predictions. */
+export async function predictCell(experiment: Experiment, rivals: number | null): Promise<CellPrediction> {
+  return briefThread === null
+    ? cellPrediction(experiment, rivals)
+    : briefThread.ask((calls) => calls.cellPrediction(experiment, rivals));
 }

@@ -1,16 +1,7 @@
-import { cached } from '../../shared/basics/cache';
-import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
-import type { Experiment } from '../../shared/experiment/experiment';
-import { describeExperiment } from '../../shared/predict/description';
-import type { SweepCell, SweepCellState } from '../../shared/sweep/sweepData';
-import { gridSize } from '../../shared/sweep/grid';
-import { rangeAxis } from '../../shared/sweep/preferredCells';
-import type { Sweep, SweepStop } from '../../shared/sweep/sweep';
+import type { SweepCellState } from '../../shared/sweep/sweepData';
+import type { SweepStop } from '../../shared/sweep/sweep';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
-import { expectedSpuriousPerDay, measuredStallsPerDay } from '../predict/expectedSpurious';
-import { risksIn, sampleForEachOf } from '../predict/forecast';
-import { stabilityIn } from '../predict/stability';
 import { asWritten } from '../runs/trialsCsv';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { SummaryBuilder } from '../trial/summary';
@@ -135,40 +126,4 @@ export function cellState(stop: SweepStop, counted: TrialCounts, problem: string
   if (problem !== null) return 'failed';
   if (isEnough(stop, counted)) return 'done';
   return counted.trials === 0 ? 'waiting' : 'running';
-}
-
-/** Cache of what depends only on a cell's settings. Each takes some ms, and cells are sent to the UI often. */
-const known = new WeakMap<
-  Experiment,
-  { readonly assumed: number | null } & Required<Pick<SweepCell, 'stability'>>
->();
-/** Predicted crashes that the cells of a sweep over ranges share. Opening the sweep waits for them. */
-const CRASHES_IN_ALL = 60_000;
-
-/**
- * Returns a cell's summary with the calculated rate of spurious elections, and its range's stability, if it has trials.
- *
- * @param stalls the stalls measured over the whole sweep, or undefined if not measured
- */
-export function withCalculated(
-  summary: RunSummary,
-  experiment: Experiment,
-  sweep: Sweep,
-  stalls: MeasuredStalls | undefined,
-): Pick<SweepCell, 'summary' | 'stability'> {
-  if (summary.trials === 0) return { summary };
-  const { assumed, stability } = cached(known, experiment, () => ({
-    assumed: expectedSpuriousPerDay(experiment),
-    stability:
-      rangeAxis(sweep) === null
-        ? stabilityIn(experiment)
-        : risksIn(experiment, sampleForEachOf(gridSize(sweep.axes), CRASHES_IN_ALL)),
-  }));
-  if (assumed === null || stalls === undefined)
-    return { summary: { ...summary, calculatedSpuriousPerDay: assumed }, stability };
-  const calculatedSpuriousPerDay = assumed + measuredStallsPerDay(describeExperiment(experiment), stalls);
-  return {
-    summary: { ...summary, calculatedSpuriousPerDay, stallsObservedMs: stalls.observedMs },
-    stability,
-  };
 }

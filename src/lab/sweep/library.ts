@@ -11,7 +11,7 @@ import type {
   RelabelSweep,
   SweepInfo,
 } from '../../shared/sweep/sweepData';
-import { cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
+import { experimentOfCell, gridSize, valuesOf } from '../../shared/sweep/grid';
 import { definitionOf } from '../../shared/sweep/sweep';
 import { originOf } from '../runs/runFiles';
 import { readAbout, writeAbout } from '../runs/about';
@@ -27,7 +27,8 @@ import { moveToTrash, takeFromTrash } from '../runs/trash';
 import { formatJson } from '../runs/jsonFile';
 import { countsOf } from '../../shared/results/stopRule';
 import { summarise } from '../trial/summary';
-import { cellState, withCalculated } from './cellLog';
+import { cellState } from './cellLog';
+import { CellPredictions } from './cellPredictions';
 import { formatCells } from './cellsCsv';
 import { bytesOfTrials, lostTrials, sweepWithoutFile } from './damage';
 import { readMachines } from './machines';
@@ -76,7 +77,7 @@ async function stateOfSweep(
   const stand = await readStand(folder);
   const bytes = stand?.trialsBytes;
   const isWhole = stand !== null && (bytes === undefined || bytes === (await bytesOfTrials(folder)));
-  const { complete, cellsDone, trialsDone } = isWhole ? stand : await loadSweep(sweepsFolder, sweepId);
+  const { complete, cellsDone, trialsDone } = isWhole ? stand : await countSweep(sweepsFolder, sweepId);
   const were = stand?.trialsDone ?? trialsDone;
   return {
     sweepId,
@@ -102,8 +103,23 @@ export async function relabelSweep(
   return sweepInfo(sweepsFolder, sweepId);
 }
 
-/** Loads a sweep with each cell's state and summary. @throws LabError `no-such-run`, `bad-file` if unreadable */
+/** Loads a sweep with each cell's state, summary and prediction. @throws LabError as `countSweep` */
 export async function loadSweep(sweepsFolder: string, sweepId: string): Promise<SweepData> {
+  const data = await countSweep(sweepsFolder, sweepId);
+  const stand = await readStand(sweepFolderOf(sweepsFolder, sweepId));
+  const predictions = CellPredictions.of(data.sweep);
+  const cells: SweepCell[] = [];
+  // Asking for one cell at a time lets other brief predictions pass.
+  for (const counted of data.cells) {
+    const experiment = counted.summary.trials === 0 ? null : experimentOfCell(data.sweep, counted.cell);
+    if (experiment !== null) await predictions.obtain(counted.cell, experiment);
+    cells.push(experiment === null ? counted : predictions.addTo(counted, experiment, stand?.stalls));
+  }
+  return { ...data, cells };
+}
+
+/** Loads a sweep without predicting its cells. @throws LabError `no-such-run`, `bad-file` if unreadable */
+export async function countSweep(sweepsFolder: string, sweepId: string): Promise<SweepData> {
   const file = await readSweepFile(sweepsFolder, sweepId);
   const folder = sweepFolderOf(sweepsFolder, sweepId);
   const stand = await readStand(folder);
@@ -130,14 +146,9 @@ async function loadCell(
   stand: SweepStand | null,
 ): Promise<SweepCell> {
   const problem = stand?.problems.find((failed) => failed.cell === cell)?.problem ?? null;
-  const counted = await summaryOf(join(folder, CELLS_FOLDER), cellRunId(cell));
-  const state = cellState(sweep.stop, countsOf(counted), problem);
-  const resolved = cellOf(sweep, cell);
-  const results =
-    'illegal' in resolved
-      ? { summary: counted }
-      : withCalculated(counted, resolved.experiment, sweep, stand?.stalls);
-  return { cell, values: valuesOf(sweep.axes, cell), state, problem, ...results };
+  const summary = await summaryOf(join(folder, CELLS_FOLDER), cellRunId(cell));
+  const state = cellState(sweep.stop, countsOf(summary), problem);
+  return { cell, values: valuesOf(sweep.axes, cell), state, problem, summary };
 }
 
 async function summaryOf(cellsFolder: string, runId: string): Promise<RunSummary> {

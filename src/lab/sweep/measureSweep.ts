@@ -28,6 +28,7 @@ export interface MeasureSweepOptions extends Pick<PlacementOptions, 'onCluster'>
  * @throws LabError if clusters cannot be started or trials cannot be stored
  */
 export async function measureSweep(log: SweepLog, options: MeasureSweepOptions): Promise<void> {
+  await log.predictCells(options.signal);
   const { base } = log.sweep;
   const { trialsDone } = log.progress;
   const traces = options.keepTraces === true ? new CellTraces(log) : null;

@@ -16,7 +16,8 @@ import { writeWhole } from '../runs/wholeFile';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { bytesOfTrials } from './damage';
 import { CellFolder } from './cellFolder';
-import { CellLog, type Batch, withCalculated } from './cellLog';
+import { CellLog, type Batch } from './cellLog';
+import { CellPredictions } from './cellPredictions';
 import { formatCells } from './cellsCsv';
 import { planCells, planNewSweep, type PlannedCell } from './plan';
 import {
@@ -61,7 +62,8 @@ export class SweepLog {
   readonly #lock: string;
   readonly #file: SweepFile;
   readonly #cells: readonly LoggedCell[];
-  readonly #pace = new Pace(this.originMs);
+  readonly #predictions: CellPredictions;
+  #pace = new Pace(this.originMs);
   #state: SweepProgress['state'] = 'running';
   #problem: string | null = null;
   #trials = 0;
@@ -85,6 +87,7 @@ export class SweepLog {
     this.sweep = sweep;
     this.#lock = lock;
     this.#file = file;
+    this.#predictions = CellPredictions.of(sweep);
     const cellsFolder = join(folder, CELLS_FOLDER);
     this.#cells = plan.map((planned) => {
       const { experiment } = planned;
@@ -139,8 +142,9 @@ export class SweepLog {
     try {
       log.#savedStalls = (await readStand(path))?.stalls;
       if (log.#savedStalls !== undefined) log.stalls.add(log.#savedStalls);
-      for (const { log: cell, folder } of log.#cells) {
-        cell.recover(await folder.recover((repair) => log.repairs.push(repair)));
+      for (const { cell, experiment, log: counted, folder } of log.#cells) {
+        counted.recover(await folder.recover((repair) => log.repairs.push(repair)));
+        if (counted.trials > 0) await log.#predictions.obtain(cell, experiment);
       }
     } catch (error) {
       await log.close();
@@ -193,6 +197,13 @@ export class SweepLog {
     return this.#cellsDone === this.size;
   }
 
+  /** Predicts the cells that `record` would otherwise predict while trials run. Ends early if `signal` aborts. */
+  async predictCells(signal: AbortSignal): Promise<void> {
+    for (const { cell, experiment } of this.#cells)
+      if (!signal.aborted) await this.#predictions.obtain(cell, experiment);
+    this.#pace = new Pace(monotonicMs());
+  }
+
   handOut(cell: number, atMost: number): Batch {
     return this.#require(cell).log.handOut(atMost);
   }
@@ -210,7 +221,9 @@ export class SweepLog {
     finished: readonly FinishedTrial[],
     problem: string | null = null,
   ): Promise<void> {
-    const { log, folder } = this.#require(cell);
+    const { log, folder, experiment } = this.#require(cell);
+    // A cell without its prediction could be shown as recommended, although its range is unstable.
+    if (finished.length > 0 && !this.#predictions.has(cell)) await this.#predictions.obtain(cell, experiment);
     requireInPlace(this.folder, 'sweep');
     const { expected, done, isOver } = log;
     const counted = log.take(from, finished, problem);
@@ -286,13 +299,8 @@ export class SweepLog {
   cell(cell: number): SweepCell {
     const { values, log, folder, experiment } = this.#require(cell);
     const { state, problem } = log;
-    const results = withCalculated(
-      log.summary(log.trials === 0 ? null : folder.path),
-      experiment,
-      this.sweep,
-      this.#savedStalls,
-    );
-    return { cell, values, state, problem, ...results };
+    const summary = log.summary(log.trials === 0 ? null : folder.path);
+    return this.#predictions.addTo({ cell, values, state, problem, summary }, experiment, this.#savedStalls);
   }
 
   get data(): SweepData {

@@ -296,6 +296,8 @@ export const CALLS = {
   /** Lists the sweeps, newest first. */
   listSweeps: call().answers<readonly SweepInfo[]>(),
   loadSweep: call(sweepIdSchema).answers<SweepData>(),
+  /** Like `loadSweep`, but much faster, because the cells have no predicted figures. */
+  countSweep: call(sweepIdSchema).answers<SweepData>(),
   loadSweepCell: call(sweepCellRequestSchema).answers<RunData>(),
   /** Offers a sweep cell's trials for download, in the export formats of a run. */
   exportSweepCell: call(sweepCellRequestSchema.extend({ kind: exportKindSchema })).answers<FileOffer>(),

@@ -80,7 +80,7 @@ export const useResultsStore = defineStore('results', () => {
       // Ignore a sweep that cannot be read: the Experiments screen reports that error.
       const data = await lab
         .lab()
-        .loadSweep(sweepId)
+        .countSweep(sweepId)
         .catch(() => null);
       if (sweeps.infoOf(sweepId)?.trialsDone === trialsDone) storedCells.set(sweepId, data);
     }
