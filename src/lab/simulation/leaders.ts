@@ -2,29 +2,12 @@ import type { NodeId } from '../../shared/basics/ids';
 import { possibleLeaders } from '../../shared/experiment/participants';
 import { IDEAL } from '../../shared/experiment/environment';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
-import { nodesDiffer } from '../../shared/results/wins';
+import { electsLeaders } from './chains';
 import { coldStart } from './kinds';
 import { TrialSimulator, type FirstLeader } from './trialSimulator';
 
-/** Trials per chain. The number is even, so that two nodes that take turns lead equally often. */
-const CHAIN_TRIALS = 100;
 /** Separates the random numbers of a chain's cold start from those of its first trial. */
 const COLD_START_SALT = 0x5bd1_e995;
-
-/** Whether a trial's leader is elected. Where all nodes are alike, the first can stand for any of them. */
-export function electsLeaders(experiment: Experiment): boolean {
-  const { kind, conditions } = experiment;
-  return kind !== 'cold-start' && conditions.leader === undefined && nodesDiffer(experiment);
-}
-
-/**
- * Returns the number of consecutive trials in which the previous winner leads. As on a real cluster, such a chain
- * begins with a cold start. Chains are independent, so that threads can share a run.
- */
-export function chainLength(experiment: Experiment): number {
-  return electsLeaders(experiment) && KIND_TRAITS[experiment.kind].elects ? CHAIN_TRIALS : 1;
-}
 
 /** Chooses the leader with which each simulated trial begins. */
 export class Leaders {

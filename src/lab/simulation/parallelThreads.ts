@@ -1,7 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { unpackTrials } from '../trial/packedTrials';
-import { chainLength } from './leaders';
+import { chainLength } from './chains';
 import type { Simulation } from './simulateTrials';
 import { SIMULATOR_POOL, type Simulator, type SimulatorPool } from './simulatorPool';
 

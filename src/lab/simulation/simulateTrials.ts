@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../../shared/basics/ids';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { FinishedTrial } from '../trial/finishedTrial';
+import { chainLength } from './chains';
 import { fastLeaderCrash, isSimpleLeaderCrash } from './fastLeaderCrash';
 import {
   coldStart,
@@ -12,7 +13,7 @@ import {
   observation,
   rejoinAfterPartition,
 } from './kinds';
-import { chainLength, Leaders } from './leaders';
+import { Leaders } from './leaders';
 import { TrialSimulator, type FirstLeader, type Simulation, type Tracer } from './trialSimulator';
 
 export type { Simulation } from './trialSimulator';
