@@ -2,6 +2,7 @@ import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { cancellable } from '../lab/predict/cancellation';
 import type { PredictCalls } from '../lab/predict/predict';
+import type { ReplayCalls } from '../lab/replay/replayInThread';
 import { simulatePacked, type SimulateCalls } from '../lab/simulation/simulatorPool';
 import type { ThreadAnswers } from '../lab/threads/workerThread';
 import { TOOLS } from './toolList';
@@ -11,7 +12,7 @@ const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
 
 // Prediction code is imported on demand, because a simulation starts one worker thread per processor.
-const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
+const answers: ThreadAnswers<PredictCalls & ReplayCalls & SimulateCalls> = {
   predict: (question, running, budgetEvents, flag) =>
     cancellable(flag, async () =>
       (await import('../lab/predict/computePrediction')).computePrediction(question, running, budgetEvents),
@@ -34,6 +35,7 @@ const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
     cancellable(flag, async () => (await import('../lab/predict/forecast')).rateCaveatsIn(experiment)),
   curve: (request, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/predictCurve')).predictCurve(request)),
+  replay: async (...args) => (await import('../lab/replay/replayStored')).replayStored(...args),
   simulate: simulatePacked,
 };
 for (const { threadCalls } of TOOLS) Object.assign(answers, threadCalls);

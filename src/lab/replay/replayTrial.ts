@@ -1,4 +1,3 @@
-import { LabError } from '../../shared/basics/errors';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
@@ -18,16 +17,10 @@ const MOST_MESSAGES = 20_000;
  * Repeats one trial of a simulated run exactly, and returns its events from just before the disturbance.
  *
  * @param leader replaces the leader that the run would give the trial
- * @throws LabError `bad-argument` when the experiment has no such trial
+ * @throws LabError `bad-argument` if no leader lasts until the disturbance
  */
 export function replayTrial(simulation: Simulation, trial: number, leader?: NodeId): TrialTrace {
-  const { experiment, runId = '' } = simulation;
-  if (trial >= experiment.trials) {
-    throw new LabError(
-      'bad-argument',
-      `There is no trial ${trial}: this run has trials 0 to ${experiment.trials - 1}.`,
-    );
-  }
+  const { runId = '' } = simulation;
   const collector = new Collector();
   const { trial: record } = simulateTrial(
     simulation,

@@ -2,18 +2,13 @@ import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import type { TrialTrace } from '../../shared/results/trace';
 import type { TraceRequest, TrialsOf } from '../../shared/contract/calls';
-import { trialRecordSchema } from '../../shared/results/trialColumns';
-import type { TrialRecord } from '../../shared/results/trialRecord';
 import { readAbout } from '../runs/about';
 import { RUN_FILES } from '../runs/folder';
 import { openRun } from '../runs/openRun';
 import { findTrial, readTrials } from '../runs/readTrials';
 import type { ExperimentFile } from '../runs/runFiles';
 import { listTraces, loadTrace } from '../runs/traces';
-import { asWritten } from '../runs/trialsCsv';
-import { possibleLeaders } from '../../shared/experiment/participants';
-import { electsLeaders } from '../simulation/leaders';
-import { replayTrial } from './replayTrial';
+import { replayInThread } from './replayInThread';
 import { cellRunId, CELLS_FOLDER, sweepFolderOf } from '../sweep/sweepFiles';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
 
@@ -35,19 +30,19 @@ export async function traceTrial(folders: TraceFolders, request: TraceRequest): 
   const { experiment } = file;
   const { trial } = request;
   if (experiment.engine !== 'simulation') return await loadTrace(runsFolder, runId, trial);
-  const trace = replayTrial({ experiment, runId }, trial);
+  if (trial >= experiment.trials) {
+    throw new LabError(
+      'bad-argument',
+      `There is no trial ${trial}: this run has trials 0 to ${experiment.trials - 1}.`,
+    );
+  }
   const written = await findTrial(folder, trial);
   if (written === null) {
     throw new LabError('bad-argument', `There is no trial ${trial} in this run: the run ended earlier.`);
   }
-  if (isAsWritten(trace.record, written)) return trace;
-  // Up to version 0.3.0, the previous winner was not the leader.
-  const { cluster, conditions } = experiment;
-  for (const leader of electsLeaders(experiment) ? possibleLeaders(cluster.nodes, conditions) : []) {
-    const earlier = replayTrial({ experiment, runId }, trial, leader);
-    if (isAsWritten(earlier.record, written)) return earlier;
-  }
-  throw await anotherTrial(trial, folder, file);
+  const trace = await replayInThread({ experiment, runId }, written);
+  if (trace === null) throw await anotherTrial(trial, folder, file);
+  return trace;
 }
 
 export async function tracedTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {
@@ -72,15 +67,6 @@ export async function splitVoteTrials(folders: TraceFolders, of: TrialsOf): Prom
     if (found.length >= MAX_SPLIT_VOTES) break;
   }
   return found.slice(0, MAX_SPLIT_VOTES);
-}
-
-/** The trial fields that a replay must reproduce: all except the run id, which changes when a run is copied. */
-const COMPARED_FIELDS = trialRecordSchema.omit({ runId: true }).keyof().options;
-
-/** Whether a replayed trial matches its stored row. Null columns, such as those newer than the row, are ignored. */
-function isAsWritten(replayed: TrialRecord, written: TrialRecord): boolean {
-  const again = asWritten(replayed);
-  return COMPARED_FIELDS.every((field) => written[field] === null || written[field] === again[field]);
 }
 
 async function anotherTrial(trial: number, folder: string, file: ExperimentFile): Promise<LabError> {

@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto';
 import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
 import { experimentSchema } from '../../shared/experiment/experiment';
 import { EXPERIMENT_KINDS } from '../../shared/experiment/experimentKinds';
+import type { TrialRecord } from '../../shared/results/trialRecord';
 import { WITHOUT_SETTINGS } from '../../lab/runs/settingColumns';
 import { TrialWriter } from '../../lab/runs/trialWriter';
-import { simulateTrials } from '../../lab/simulation/simulateTrials';
+import { simulateInParallel } from '../../lab/simulation/parallelThreads';
 
 /**
  * Identifies a Raft Lab build. Machines can share a sweep only if their editions match: they have the same version and
@@ -18,8 +19,9 @@ export interface Edition {
 
 const TRIALS_OF_A_KIND = 3;
 
-/** Computes this machine's edition by simulating sample trials. Takes tens of ms. @param version Raft Lab's version */
-export function editionHere(version: string): Edition {
+/** Computes this machine's edition by simulating sample trials. @param version Raft Lab's version */
+export async function editionHere(version: string): Promise<Edition> {
+  const { signal } = new AbortController();
   const hash = createHash('sha256');
   for (const kind of EXPERIMENT_KINDS) {
     const experiment = experimentSchema.parse({
@@ -34,7 +36,11 @@ export function editionHere(version: string): Edition {
         clientLoadPerSecond: kind === 'workload' ? 50 : 0,
       },
     });
-    const trials = [...simulateTrials({ experiment })].map(({ trial }) => trial);
+    const trials: TrialRecord[] = [];
+    await simulateInParallel(
+      { experiment },
+      { threads: 1, signal, take: (finished) => void trials.push(...finished.map(({ trial }) => trial)) },
+    );
     hash.update(new TrialWriter(WITHOUT_SETTINGS).encode(trials));
   }
   return { version, fingerprint: hash.digest('hex').slice(0, 12) };

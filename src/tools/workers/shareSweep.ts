@@ -68,7 +68,7 @@ export async function runSharedSweep(log: SweepLog, options: ShareSweepOptions):
  * @throws LabError if trials cannot be saved
  */
 async function shareSweep(log: SweepLog, options: ShareSweepOptions): Promise<void> {
-  const shared = new SharedOutSweep(log, options);
+  const shared = new SharedOutSweep(log, await editionHere(options.version), options);
   const stopWatching = watchMemory(options.queue.redis, (text) => options.say?.(text));
   try {
     await shared.run();
@@ -104,7 +104,7 @@ class SharedOutSweep {
   readonly #said = new Set<string>();
   readonly #over = new AbortController();
 
-  constructor(log: SweepLog, options: ShareSweepOptions) {
+  constructor(log: SweepLog, edition: Edition, options: ShareSweepOptions) {
     const { redis } = options.queue;
     this.#log = log;
     log.machines = [];
@@ -115,7 +115,7 @@ class SharedOutSweep {
     sayWhenAway(this.#reader, AbortSignal.any([options.signal, this.#over.signal]), (text) =>
       options.say?.(text),
     );
-    this.#edition = editionHere(options.version);
+    this.#edition = edition;
     this.#run = `${log.sweepId.slice(-60).replaceAll(/[^\w.-]/g, '-')}-${randomUUID().slice(0, 8)}`;
     this.#queue = new Queue(queueName(log.sweep.base.engine, this.#edition), {
       connection: redis,

@@ -70,7 +70,7 @@ export interface WorkerOptions {
 export async function runWorker(options: WorkerOptions): Promise<void> {
   const { signal, say, name } = options;
   const { address, redis } = options.queue;
-  const worker = new SweepWorker(options);
+  const worker = new SweepWorker(await editionHere(options.version), options);
   say(`Waiting for sweeps at ${queueInWords(address)}, as ${name}.`);
   sayWhenAway(redis, signal, say);
   await aborted(signal);
@@ -126,12 +126,12 @@ class SweepWorker {
   /** Ids of the sweeps from incompatible builds that were already reported. */
   readonly #foreign = new Set<string>();
 
-  constructor(options: WorkerOptions) {
+  constructor(edition: Edition, options: WorkerOptions) {
     const { name, threads, simulators = SIMULATOR_POOL } = options;
     const { redis } = options.queue;
     this.#redis = redis;
     this.#options = options;
-    this.#edition = editionHere(options.version);
+    this.#edition = edition;
     this.#id = `${name}-${randomUUID().slice(0, 8)}`;
     this.#sweeps = new WantedSweeps(redis, options.say);
     this.#notices = new NoticeBoard(redis, 'workers', WORKER_KEPT_S);

@@ -43,8 +43,4 @@ describe('the trace of a simulated trial', () => {
     expect(lost).toBeGreaterThan(0.2);
     expect(lost).toBeLessThan(0.4);
   });
-
-  it('is unavailable for a trial that does not exist', () => {
-    expect(() => replayTrial({ experiment: simulated({}) }, 40)).toThrow(/0 to 39/);
-  });
 });

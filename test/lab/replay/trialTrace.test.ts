@@ -106,6 +106,7 @@ it('a trial that a stopped run never reached has no timeline', async () => {
   const some = (await loadTrials(runsFolder, runId)).slice(0, 2);
   await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(some));
   await expect(traced(runId, 3)).rejects.toThrow('There is no trial 3 in this run: the run ended earlier.');
+  await expect(traced(runId, 5)).rejects.toThrow('this run has trials 0 to 4');
 });
 
 describe('the split votes that have a timeline', () => {
