@@ -13,7 +13,6 @@ import type { ShownTrial } from '../../shared/figures/trialsFigure';
 import { wilson } from '../../shared/basics/proportion';
 import { unpredicted } from '../../shared/predict/unpredicted';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
-import { rateCaveatsIn } from '../predict/forecast';
 import { describeRun, agreementOfRun, type Predict } from '../predict/runAgreement';
 import { loadWholeRun, type WholeRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
@@ -64,7 +63,7 @@ export async function readRunReport(
   runsFolder: string,
   runId: string,
   predict: Predict,
-  caveats: (experiment: Experiment) => RateCaveats | Promise<RateCaveats> = rateCaveatsIn,
+  caveats: (experiment: Experiment) => RateCaveats | Promise<RateCaveats>,
 ): Promise<RunReport> {
   const { file } = await openRun(runsFolder, runId);
   const run = await loadWholeRun(runsFolder, runId);

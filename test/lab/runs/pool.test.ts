@@ -90,7 +90,7 @@ it.each([
   ['the rate of a small run that was completed', 10, false, true],
 ])('the terminal and the report state %s', async (_, trials, isStopped, hasRate) => {
   const { summary, file, runsFolder, runId } = await stored(1, trials, undefined, isStopped);
-  const report = await readRunReport(runsFolder, runId, computePrediction);
+  const report = await readRunReport(runsFolder, runId, computePrediction, () => ({}));
   for (const shown of [summaryAsText(summary, file.experiment), runReportPage(report)]) {
     expect(shown.includes(`stopped after ${trials} trials; a rate needs 20`)).toBe(!hasRate);
     expect(new RegExp(`% · \\d+ of ${trials}\\b`).test(shown)).toBe(hasRate);
