@@ -121,7 +121,11 @@ export function labBackend({
     membersFor(sweep, spawner, sweep.base.system && (await binaryOf(sweep.base.system)));
   /** Binary of the latest cluster of another system, kept because the user may choose another while it runs. */
   let liveBinary: string | undefined;
-  const openSweep = (log: SweepLog) => machines.open(log, () => membersOf(log.sweep));
+  const openSweep = (log: SweepLog) =>
+    machines.open(log, async (signal) => {
+      if (log.sweep.base.engine === 'processes') await predictions.untilQuiet(signal);
+      return membersOf(log.sweep);
+    });
   const openParts = (parts: readonly TrialsOf[]) =>
     inSlices(parts, (of) => ('runId' in of ? openRun(runsFolder, of.runId) : openCell(sweepsFolder, of)));
   const createRun = async (experiment: Experiment) => {
@@ -185,13 +189,12 @@ export function labBackend({
       openComparison(ranges, rule, {
         createRun,
         foldersOf: async (parts) => (await openParts(parts)).map(({ folder }) => folder),
-        untilQuiet: predictions.untilQuiet,
+        predictions,
       }),
     predict: (question, running) => predictions.run((flag) => predict(question, running, undefined, flag)),
     cancelPredictions: predictions.cancel,
     sweeps: {
       create: async (sweep) => {
-        if (sweep.base.engine === 'processes') await predictions.untilQuiet();
         const { systemVersion } = await membersOf(sweep);
         return openSweep(await SweepLog.create(sweepsFolder, sweep, VERSION, systemVersion));
       },
@@ -233,7 +236,12 @@ export function labBackend({
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
         predictions.run((flag) => caveats(predictedExperimentOf({ settings, system, own }), flag)),
       predictCurve: (request) => predictions.run((flag) => curve(request, flag)),
-      agreement: (runId) => predictions.run(() => agreementOnDisk(runsFolder, runId, predict)),
+      agreement: (runId) =>
+        predictions.run((flag) =>
+          agreementOnDisk(runsFolder, runId, (question, running, budgetEvents) =>
+            predict(question, running, budgetEvents, flag),
+          ),
+        ),
       exportRun: async (request) =>
         files.offer(await exportRun(runsFolder, request, makeReport), [request.runId]),
       exportPool: async ({ parts, kind }) => {

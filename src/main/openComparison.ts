@@ -1,5 +1,7 @@
 import type { Cluster } from '../lab/cluster/cluster';
-import { RangeContest } from '../lab/compare/rangeContest';
+import { RangeContest, type Contestant } from '../lab/compare/rangeContest';
+import type { CancelFlag } from '../lab/predict/cancellation';
+import type { PendingPredictions } from '../lab/predict/pendingPredictions';
 import { risks } from '../lab/predict/predict';
 import type { RunEvent } from '../lab/processes/placement';
 import { runSideBySide } from '../lab/processes/runSideBySide';
@@ -24,8 +26,7 @@ interface NewRun {
 export interface ComparisonParts {
   readonly createRun: (experiment: Experiment) => Promise<NewRun>;
   readonly foldersOf: (parts: readonly TrialsOf[]) => Promise<readonly string[]>;
-  /** Resolves when the machine is free for the trials. */
-  readonly untilQuiet: (signal: AbortSignal) => Promise<unknown>;
+  readonly predictions: PendingPredictions;
 }
 
 /** Shows a run's event in the live cluster's event log, and as a pop-up message. */
@@ -39,47 +40,60 @@ export const alertOn =
 export async function openComparison(
   ranges: readonly ComparedRange[],
   { target, mayContinue }: ComparisonRule,
-  { createRun, foldersOf, untilQuiet }: ComparisonParts,
+  { createRun, foldersOf, predictions }: ComparisonParts,
 ): Promise<OpenedComparison<Cluster>> {
   const contestants = await Promise.all(
-    ranges.map(async (range) => {
-      const trials = await summaryBuilderOf(await foldersOf(range.earlier));
-      return { ...range, risks: await risks(range.described, range.experiment.kind), trials };
-    }),
+    ranges.map(async (range) => ({
+      ...range,
+      trials: await summaryBuilderOf(await foldersOf(range.earlier)),
+    })),
   );
   const runs: (NewRun & { readonly range: (typeof contestants)[number] })[] = [];
-  try {
-    for (const range of contestants)
-      if (!range.isMeasured) runs.push({ ...(await createRun(range.experiment)), range });
-  } catch (error) {
+  const discardRuns = async (error: unknown): Promise<never> => {
     await Promise.allSettled(runs.map(({ recorder }) => recorder.discard()));
     throw error;
-  }
+  };
+  for (const range of contestants)
+    if (!range.isMeasured) runs.push({ ...(await createRun(range.experiment).catch(discardRuns)), range });
+  const withRisks = (flag: CancelFlag): Promise<Contestant[]> =>
+    Promise.all(
+      contestants.map(async (range) => ({
+        ...range,
+        risks: await risks(range.described, range.experiment.kind, flag),
+      })),
+    );
   return {
     runs: runs.map(({ recorder: { runId }, range: { experiment } }) => ({ runId, experiment })),
     compare: async ({ cluster, signal, onProgress, onCluster }) => {
-      await untilQuiet(signal);
+      // After a stop, there is no contest, and the runs end without a trial.
+      const predicted = await predictions.runAlone(withRisks, signal).catch(discardRuns);
       const [first] = runs;
       const experiments = ranges.map(({ experiment }) => experiment);
       const usualMs = timeLimitMs(first?.range.experiment.fast, experiments);
       const startedMs = monotonicMs();
-      const contest = new RangeContest(contestants, target, () => monotonicMs() - startedMs >= usualMs);
+      const contest =
+        predicted && new RangeContest(predicted, target, () => monotonicMs() - startedMs >= usualMs);
       const sides = runs.map(({ recorder, traces, range }) => ({
         recorder,
         traces,
         experiment: range.experiment,
         until: { timeLimitMs: mayContinue === true ? continuedLimitMs(usualMs) : usualMs },
         onProgress: (progress: MeasurementProgress) => {
-          contest.add(range, progress.newTrials);
+          contest?.add(range, progress.newTrials);
           onProgress(progress);
         },
       }));
-      const options = { signal, onCluster, onEvent: alertOn(cluster), isDecided: () => contest.isOver };
+      const options = {
+        signal,
+        onCluster,
+        onEvent: alertOn(cluster),
+        isDecided: () => contest?.isOver ?? true,
+      };
       const summaries =
         first === undefined
           ? []
           : await cluster.frozenDuring(() => runSideBySide(sides, { ...options, spawner: first.spawner }));
-      return { summaries, better: contest.winner?.experiment };
+      return { summaries, better: contest?.winner?.experiment };
     },
   };
 }

@@ -559,6 +559,15 @@ describe('measuring in the window', () => {
     return open;
   };
 
+  it('asks again for a comparison with the model that was cancelled', async () => {
+    const { pass, text, lab } = await measured(30);
+    const cancelled = new LabError('cancelled', 'The prediction was cancelled.');
+    vi.spyOn(lab, 'agreement').mockRejectedValueOnce(cancelled);
+    await pass(60_000);
+    expect(text()).toMatch(/Compared with the model.*Downtime ?(agrees|differs)/);
+    expect(text()).not.toContain(cancelled.message);
+  });
+
   it('compares the result with the model when the measurement ends', async () => {
     const { pass, text, lab } = await measured(30);
     expect(lab.calls.some(({ name }) => name === 'agreement')).toBe(false);

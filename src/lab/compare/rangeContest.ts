@@ -61,7 +61,7 @@ export class RangeContest {
     return this.#isDecided || (this.isLate() && !this.#lacksTrials);
   }
 
-  add(range: Contestant, trials: readonly TrialRecord[]): void {
+  add(range: Pick<Contestant, 'trials'>, trials: readonly TrialRecord[]): void {
     for (const trial of trials) range.trials.add(trial);
     this.#sinceLook += trials.length;
     // Once the comparison is over, any of the trials that are still running can be its last.

@@ -35,12 +35,34 @@ export class PendingPredictions {
     for (const flag of this.#flags.values()) cancel(flag);
   };
 
-  /** Resolves when the predictions no longer use a processor. They are cancelled if they take long, or `signal` aborts. */
-  readonly untilQuiet = async (signal?: AbortSignal): Promise<void> => {
-    const timer = setTimeout(this.cancel, signal?.aborted === true ? 0 : GRACE_MS);
-    signal?.addEventListener('abort', this.cancel);
-    await Promise.allSettled(this.#flags.keys());
-    signal?.removeEventListener('abort', this.cancel);
+  /**
+   * Resolves when the predictions no longer use a processor. They are cancelled if they take long. If `signal` aborts,
+   * they are cancelled and not waited for.
+   */
+  readonly untilQuiet = async (signal: AbortSignal): Promise<void> => {
+    const timer = setTimeout(this.cancel, GRACE_MS);
+    await this.#unlessAborted(Promise.allSettled(this.#flags.keys()), signal);
     clearTimeout(timer);
   };
+
+  /** Runs a prediction that a measurement needs, after `untilQuiet`. Resolves to null as soon as `signal` aborts. */
+  async runAlone<T>(predict: (flag: CancelFlag) => Promise<T>, signal: AbortSignal): Promise<T | null> {
+    await this.untilQuiet(signal);
+    return signal.aborted ? null : this.#unlessAborted(this.run(predict), signal);
+  }
+
+  /** A cancelled prediction can still take long to end, if it waits in its thread behind an export's. */
+  #unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
+    return new Promise((resolve, reject) => {
+      const stop = (): void => {
+        this.cancel();
+        resolve(null);
+      };
+      if (signal.aborted) stop();
+      else signal.addEventListener('abort', stop);
+      void work.then(resolve, reject).finally(() => {
+        signal.removeEventListener('abort', stop);
+      });
+    });
+  }
 }

@@ -21,6 +21,9 @@ export type OpenQueue = (
   caFile: string | undefined,
 ) => Promise<{ readonly run: RunSweep; readonly close: () => void }>;
 
+/** Supplies a sweep's nodes once this machine is free for them, or as soon as `signal` aborts. */
+type MembersHere = (signal: AbortSignal) => Promise<Members>;
+
 interface Queue {
   readonly address: QueueAddress;
   readonly caFile: string | undefined;
@@ -55,9 +58,9 @@ export class SweepMachines {
   /**
    * Binds a sweep to the currently selected queue or to this machine.
    *
-   * @param members supplies the nodes; called only if the sweep runs on this machine
+   * @param members called only if the sweep runs on this machine
    */
-  open(log: SweepLog, members: () => Promise<Members>): OpenedSweep {
+  open(log: SweepLog, members: MembersHere): OpenedSweep {
     const queue = this.#queue;
     return {
       log,
@@ -73,12 +76,12 @@ export class SweepMachines {
 
 async function runHere(
   log: SweepLog,
-  members: () => Promise<Members>,
+  members: MembersHere,
   { signal, say }: SweepHooks,
   onCluster: OnCluster,
 ): Promise<void> {
   await runSweep(log, {
-    ...(await members()),
+    ...(await members(signal)),
     signal,
     onCluster,
     keepTraces: true,

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
-import { computed, reactive, ref, shallowRef } from 'vue';
+import { computed, reactive, ref, shallowRef, watch } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
+import { wasCancelled } from '../../../shared/contract/bridge';
 import type { RangeComparison } from '../../../shared/contract/calls';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
@@ -72,14 +73,34 @@ export const useMeasurementStore = defineStore('measurement', () => {
   /** Each run's agreement with the model, by run ID; null while pending or if the run cannot be compared. */
   const agreements = shallowRef<ReadonlyMap<string, RunAgreement | null>>(new Map());
 
-  /** Requests a run's comparison with the model, once per run. Skipped during a measurement, which needs the CPU. */
   async function compare(runId: string): Promise<void> {
-    if (isRunning(known.value.current) || agreements.value.has(runId)) return;
     agreements.value = new Map(agreements.value).set(runId, null);
     await lab.attempt(async (api) => {
-      const agreement = await api.agreement(runId);
-      agreements.value = new Map(agreements.value).set(runId, agreement);
+      try {
+        const agreement = await api.agreement(runId);
+        agreements.value = new Map(agreements.value).set(runId, agreement);
+      } catch (error) {
+        if (!wasCancelled(error)) throw error;
+        agreements.value = new Map([...agreements.value].filter(([other]) => other !== runId));
+      }
     });
+  }
+
+  /**
+   * Requests the comparison with the model for each run that `wanted` names, until the calling scope ends. A request
+   * waits for the end of a measurement, which needs the CPU, and is repeated if an edit or a measurement cancels it.
+   */
+  function compareWhenWanted(wanted: () => string | undefined): void {
+    watch(
+      () => {
+        const runId = starting.value || isRunning(known.value.current) ? undefined : wanted();
+        return runId === undefined || agreements.value.has(runId) ? undefined : runId;
+      },
+      (runId) => {
+        if (runId !== undefined) void compare(runId);
+      },
+      { immediate: true },
+    );
   }
 
   /** Returns a run's agreement with the model, or null if it is unavailable or still pending. */
@@ -141,7 +162,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     repairable,
     blocked,
     agreementOf,
-    compare,
+    compareWhenWanted,
     start,
     stop,
   };

@@ -1,4 +1,4 @@
-import { computed, watch, type ComputedRef } from 'vue';
+import { computed, type ComputedRef } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -18,12 +18,8 @@ export function useAgreement(): ComputedRef<RunAgreement | null> {
     const of = subject.result?.of;
     return of !== undefined && 'runId' in of && subject.run !== null ? of.runId : undefined;
   });
-  watch(
-    () => (maySimulate.value && lab.running !== null && table.isComplete ? runId.value : undefined),
-    (wanted) => {
-      if (wanted !== undefined) void measurement.compare(wanted);
-    },
-    { immediate: true },
+  measurement.compareWhenWanted(() =>
+    maySimulate.value && lab.running !== null && table.isComplete ? runId.value : undefined,
   );
   return computed(() => measurement.agreementOf(runId.value));
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ChartGantt } from '@lucide/vue';
-import { computed, watch } from 'vue';
+import { computed } from 'vue';
 import { inexactSettingsInWords } from '../../../shared/results/runs/inexactSettings';
 import { hasUnknownSettings, type RunInfo } from '../../../shared/results/runs/run';
 import DowntimeChart from '../charts/DowntimeChart.vue';
@@ -33,14 +33,8 @@ const sweeps = useSweepStore();
 const runs = useRunsStore();
 const measurement = useMeasurementStore();
 const agreement = computed(() => measurement.agreementOf(props.run.runId));
-watch(
-  [() => props.run.runId, () => measurement.running || sweeps.measuring],
-  ([runId, busy]) => {
-    if (props.cell === undefined && !busy) void measurement.compare(runId);
-  },
-  {
-    immediate: true,
-  },
+measurement.compareWhenWanted(() =>
+  props.cell === undefined && !sweeps.measuring ? props.run.runId : undefined,
 );
 const timeline = useTimelineStore();
 const traces = computed<TrialsOf>(() => props.cell ?? { runId: props.run.runId });
