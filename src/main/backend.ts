@@ -65,7 +65,7 @@ import { requireProgram } from '../service/preferences/chosenPrograms';
 import { programsFile, type ProgramStorage } from '../service/preferences/programsFile';
 import { settingsFile } from '../service/preferences/settingsFile';
 import { VERSION } from '../service/version';
-import { alertOn, openComparison } from './openComparison';
+import { alertOn, attendantOn, openComparison } from './openComparison';
 import { storedResults } from './storedResults';
 import { openQueue } from './toolList';
 import { withWarmHosts } from '../lab/spawn/warmHosts';
@@ -176,6 +176,7 @@ export function labBackend({
       return {
         runId: recorder.runId,
         measure: async ({ cluster, signal, onProgress, onCluster, until }) => {
+          recorder.held.attend(attendantOn(cluster, signal));
           await predictions.untilQuiet(signal);
           const run = { signal, onProgress, traces, until };
           if (experiment.fast !== true) return runOnLiveCluster(cluster, experiment, { ...run, recorder });
@@ -269,7 +270,7 @@ export function labBackend({
 /** Opens a run's trace recorder. On failure, discards the run, which would otherwise look unfinished forever. */
 async function tracesBeside(recorder: RunRecorder): Promise<TraceRecorder> {
   try {
-    return await TraceRecorder.open(recorder.folder);
+    return await TraceRecorder.open(recorder.folder, recorder.held);
   } catch (error) {
     await recorder.discard();
     throw error;

@@ -5,6 +5,7 @@ import type { PendingPredictions } from '../lab/predict/pendingPredictions';
 import { risks } from '../lab/predict/predict';
 import type { RunEvent } from '../lab/processes/placement';
 import { runSideBySide } from '../lab/processes/runSideBySide';
+import type { Attendant } from '../lab/runs/heldFiles';
 import { summaryBuilderOf } from '../lab/runs/pool';
 import type { RunRecorder } from '../lab/runs/recorder';
 import type { TraceRecorder } from '../lab/runs/traces';
@@ -36,6 +37,14 @@ export const alertOn =
     cluster.events.report({ ...event, node: null, marker: null, alert: true });
   };
 
+/** Warns of a run's held files as `alertOn` does, until `signal` stops the run. */
+export const attendantOn = (cluster: Cluster, signal: AbortSignal): Attendant => ({
+  signal,
+  warn: (text) => {
+    alertOn(cluster)({ kind: 'warning', text });
+  },
+});
+
 /** Reads the earlier trials of two ranges, and creates a run for each range that is not measured yet. */
 export async function openComparison(
   ranges: readonly ComparedRange[],
@@ -65,6 +74,7 @@ export async function openComparison(
   return {
     runs: runs.map(({ recorder: { runId }, range: { experiment } }) => ({ runId, experiment })),
     compare: async ({ cluster, signal, onProgress, onCluster }) => {
+      for (const { recorder } of runs) recorder.held.attend(attendantOn(cluster, signal));
       // After a stop, there is no contest, and the runs end without a trial.
       const predicted = await predictions.runAlone(withRisks, signal).catch(discardRuns);
       const [first] = runs;

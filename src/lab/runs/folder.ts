@@ -176,10 +176,21 @@ export function namesIn(resultsFolder: string): Promise<string[]> {
 }
 
 export function cannotWrite(path: string, cause: unknown): LabError {
-  return new LabError(
-    'io',
-    `Cannot write to ${path} (${messageOf(cause)}). Choose a writable folder with free disk space.`,
-    { cause },
+  const remedy = isHeldOpen(cause)
+    ? 'Another program probably has the file open: close it there, and try again.'
+    : 'Choose a writable folder with free disk space.';
+  return new LabError('io', `Cannot write to ${path} (${messageOf(cause)}). ${remedy}`, { cause });
+}
+
+/**
+ * Whether an error, or its cause, is one with which Windows refuses to change a file that another program has open.
+ * Other calls fail with EPERM only for lack of permission.
+ */
+export function isHeldOpen(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  const replaces = 'syscall' in error && (error.syscall === 'rename' || error.syscall === 'unlink');
+  return (
+    isSystemError(error, 'EBUSY') || (replaces && isSystemError(error, 'EPERM')) || isHeldOpen(error.cause)
   );
 }
 

@@ -9,6 +9,7 @@ import { encodeTerms, TERMS_HEADER } from './termsCsv';
 import { TRIALS_HEADER } from './trialsCsv';
 import { keepDigest } from './digestFile';
 import { beginRunFolder, cannotWrite, removeRunFolder, RUN_FILES } from './folder';
+import { HeldFiles } from './heldFiles';
 import { formatJson } from './jsonFile';
 import { lockResult } from './resultLock';
 import { experimentFileOf, type ExperimentFile } from './runFiles';
@@ -32,6 +33,7 @@ export interface RecordedBy {
 export class RunRecorder {
   readonly runId: string;
   readonly folder: string;
+  readonly held = new HeldFiles();
   readonly #lock: string;
   readonly #trials: FileHandle;
   readonly #terms: FileHandle;
@@ -96,8 +98,10 @@ export class RunRecorder {
     try {
       await this.#closeFiles();
       requireInPlace(this.folder, 'run');
-      await keepDigest(this.folder, digest);
-      await writeSummary(this.folder, digest.summary);
+      await this.held.store(join(this.folder, RUN_FILES.digest), () => keepDigest(this.folder, digest));
+      await this.held.store(join(this.folder, RUN_FILES.summary), () =>
+        writeSummary(this.folder, digest.summary),
+      );
     } finally {
       await unlock(this.#lock);
     }

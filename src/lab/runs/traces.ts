@@ -14,6 +14,7 @@ import { factSchema } from '../../shared/cluster/facts';
 import { nodeIdSchema } from '../../shared/basics/ids';
 import type { TrialTrace } from '../../shared/results/trace';
 import { cannotWrite, isCellId, isSystemError, runFolderOf } from './folder';
+import type { HeldFiles } from './heldFiles';
 import { writeWhole } from './wholeFile';
 
 /** File that holds the traces of a run on real nodes, one JSON line per trial. */
@@ -55,11 +56,13 @@ const traceSchema = z.object({
 /** Appends traces to a file in the run's folder, up to a size limit. The file is closed between writes. */
 export class TraceRecorder {
   readonly #folder: string;
+  readonly #held: HeldFiles;
   readonly #mostBytes: number;
   #bytes: number;
   readonly #writes = new SerialQueue({ stopsOnError: true });
 
-  private constructor(folder: string, bytes: number, mostBytes: number) {
+  private constructor(folder: string, held: HeldFiles, bytes: number, mostBytes: number) {
+    this.#held = held;
     this.#folder = folder;
     this.#bytes = bytes;
     this.#mostBytes = mostBytes;
@@ -71,9 +74,9 @@ export class TraceRecorder {
    * @param folder the run's folder. A cell's folder is created on the first write.
    * @throws LabError `io` if the folder cannot be read
    */
-  static async open(folder: string, mostBytes = MOST_BYTES): Promise<TraceRecorder> {
+  static async open(folder: string, held: HeldFiles, mostBytes = MOST_BYTES): Promise<TraceRecorder> {
     try {
-      return new TraceRecorder(folder, await sizeOf(join(folder, TRACES_FILE)), mostBytes);
+      return new TraceRecorder(folder, held, await sizeOf(join(folder, TRACES_FILE)), mostBytes);
     } catch (error) {
       throw cannotWrite(folder, error);
     }
@@ -91,7 +94,8 @@ export class TraceRecorder {
     return this.#writes.run(async () => {
       try {
         if (isCellId(basename(this.#folder))) await makeSubfolder(this.#folder, 1);
-        await appendFile(join(this.#folder, TRACES_FILE), line);
+        const path = join(this.#folder, TRACES_FILE);
+        await this.#held.store(path, () => appendFile(path, line));
       } catch (error) {
         throw cannotWrite(this.#folder, error);
       }
@@ -135,7 +139,8 @@ export async function cutTraces(folder: string, trials: number): Promise<void> {
     const trial = LINE_START.exec(bytes.toString('utf8', from, from + 30))?.[1];
     if (trial !== undefined && Number(trial) < trials) kept.push(bytes.subarray(from, end + 1));
   }
-  await writeWhole(path, kept);
+  // An unchanged file is left alone, because another program may hold it.
+  if (kept.reduce((sum, { length }) => sum + length, 0) < bytes.length) await writeWhole(path, kept);
 }
 
 /** @throws LabError `no-such-run` if the trial has no saved trace, `bad-file` if the file is damaged */

@@ -1,4 +1,4 @@
-import { appendFile, cp, readFile, truncate, writeFile } from 'node:fs/promises';
+import { appendFile, cp, readFile, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import { storedSize } from '../basics/inputFile';
@@ -10,6 +10,7 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import { encodeTerms, TERMS_HEADER } from '../runs/termsCsv';
 import { parseTrials, TRIALS_HEADER } from '../runs/trialsCsv';
 import { beginRunFolder, cannotWrite, isSystemError, RUN_FILES } from '../runs/folder';
+import type { HeldFiles } from '../runs/heldFiles';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
 import { cutTraces } from '../runs/traces';
@@ -32,38 +33,71 @@ export class CellFolder {
   readonly #version: string;
   #writer: TrialWriter | null = null;
   #ready = false;
+  /** The error of an append that failed. Later trials would leave a gap, and a summary would count too many. */
+  #failure: LabError | null = null;
+  #unsaved = 0;
+  readonly #held: HeldFiles;
   readonly #writes = new SerialQueue();
 
   /**
    * @param cellsFolder the folder of the sweep's cells, each in a subfolder named after its run id
    * @param version the version of Raft Lab that measures the new trials, if another one began the sweep
    */
-  constructor(cellsFolder: string, file: ExperimentFile, version = file.versions.raftLab) {
+  constructor(cellsFolder: string, file: ExperimentFile, held: HeldFiles, version = file.versions.raftLab) {
+    this.#held = held;
     this.#version = version;
     this.path = join(cellsFolder, file.runId);
     this.#file = file;
   }
 
   /**
-   * Appends trials to the cell's files, in call order. Resolves once the operating system has the data.
+   * Appends trials to the cell's files, in call order. Resolves once the operating system has the data, and so waits
+   * while another program holds one of the files.
    *
    * @throws LabError `io`, for instance when the disk is full
    */
   append(finished: readonly FinishedTrial[]): Promise<void> {
-    return this.#inTurn(async () => {
-      if (!this.#ready) await this.#prepare();
-      const terms = finished.flatMap((each) => each.terms);
-      // Write terms first, so that every stored trial has its terms stored too.
-      if (terms.length > 0) await appendFile(this.#of('terms'), encodeTerms(terms));
-      this.#writer ??= new TrialWriter(rowSettings(this.#file, this.#version));
-      await appendFile(this.#of('trials'), this.#writer.encode(finished.map(({ trial }) => trial)));
+    return this.#writes.run(async () => {
+      try {
+        this.requireSaved();
+        await this.#append(finished);
+      } catch (error) {
+        this.#unsaved += finished.length;
+        this.#failure = this.#ioError(error);
+        throw this.#failure;
+      }
     });
   }
 
-  /** @throws LabError `io` */
+  /** Number of trials that could not be appended. */
+  get unsaved(): number {
+    return this.#unsaved;
+  }
+
+  /** @throws the error of a failed append */
+  requireSaved(): void {
+    if (this.#failure !== null) throw this.#failure;
+  }
+
+  async #append(finished: readonly FinishedTrial[]): Promise<void> {
+    if (!this.#ready) await this.#prepare();
+    const terms = finished.flatMap((each) => each.terms);
+    // Write terms first, so that every stored trial has its terms stored too.
+    if (terms.length > 0) await this.#store('terms', (path) => appendFile(path, encodeTerms(terms)));
+    this.#writer ??= new TrialWriter(rowSettings(this.#file, this.#version));
+    const rows = this.#writer.encode(finished.map(({ trial }) => trial));
+    await this.#store('trials', (path) => appendFile(path, rows));
+  }
+
+  /** Writes the summary of all appended trials, unless an append has failed. @throws LabError `io` */
   writeSummary(summary: RunSummary): Promise<void> {
-    return this.#inTurn(async () => {
-      await writeSummary(this.path, summary);
+    return this.#writes.run(async () => {
+      if (this.#failure !== null) return;
+      await this.#held
+        .update(this.#of('summary'), () => writeSummary(this.path, summary))
+        .catch((error: unknown) => {
+          throw this.#ioError(error);
+        });
       this.#ready = false;
     });
   }
@@ -137,17 +171,27 @@ export class CellFolder {
 
   /** Truncates a file to its prefix `kept`, or resets it to `header` if `kept` is empty. */
   async #cut(file: 'trials' | 'terms', kept: string, header: string): Promise<void> {
-    if (kept === '') await writeFile(this.#of(file), header);
-    else await truncate(this.#of(file), Buffer.byteLength(kept));
+    const [path, bytes] = [this.#of(file), Buffer.byteLength(kept)];
+    try {
+      if (kept === '') await writeFile(path, header);
+      // A whole file is left alone, because another program may hold it.
+      else if ((await stat(path)).size !== bytes) await truncate(path, bytes);
+    } catch (error) {
+      throw cannotWrite(path, error);
+    }
   }
 
   async #prepare(): Promise<void> {
     await makeSubfolder(this.path, 1);
-    await removePath(this.#of('summary'));
+    await this.#store('summary', removePath);
     await this.#createFresh('terms', TERMS_HEADER);
     await this.#createFresh('trials', TRIALS_HEADER);
-    await writeWhole(this.#of('experiment'), formatJson(this.#file));
+    await this.#store('experiment', (path) => writeWhole(path, formatJson(this.#file)));
     this.#ready = true;
+  }
+
+  #store(file: keyof typeof RUN_FILES, write: (path: string) => Promise<void>): Promise<void> {
+    return this.#held.store(this.#of(file), () => write(this.#of(file)));
   }
 
   async #createFresh(file: 'trials' | 'terms', header: string): Promise<void> {
@@ -156,10 +200,8 @@ export class CellFolder {
     });
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    return this.#writes.run(work).catch((error: unknown) => {
-      throw error instanceof LabError ? error : cannotWrite(this.path, error);
-    });
+  #ioError(error: unknown): LabError {
+    return error instanceof LabError ? error : cannotWrite(this.path, error);
   }
 }
 

@@ -22,7 +22,7 @@ export class CellTraces {
   async follow(cluster: Cluster, cell: number): Promise<Tracing | null> {
     let opened = this.#recorders.get(cell);
     if (opened === undefined) {
-      opened = TraceRecorder.open(this.#log.cellFolder(cell), this.#mostBytes).then(
+      opened = TraceRecorder.open(this.#log.cellFolder(cell), this.#log.held, this.#mostBytes).then(
         (recorder) => new TracedClusters(recorder, this.#log.originMs),
       );
       this.#recorders.set(cell, opened);

@@ -4,9 +4,8 @@ import { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { sweepMachineSchema, type SweepMachine } from '../../shared/sweep/machines';
-import { formatJson, readJson } from '../runs/jsonFile';
+import { readJson } from '../runs/jsonFile';
 import { loadTrials } from '../runs/library';
-import { writeWhole } from '../runs/wholeFile';
 import { ascending, quantile } from '../../shared/basics/quantile';
 import { stratifiedRanks } from '../statistics/stratifiedRanks';
 import { cellRunId, CELLS_FOLDER, SWEEP_FILES } from './sweepFiles';
@@ -22,13 +21,11 @@ export async function readMachines(folder: string): Promise<readonly SweepMachin
   return typeof machines === 'string' ? null : machines;
 }
 
-/** Compares the downtimes that each machine measured in a sweep on real nodes, and saves the result. */
+/** Compares the downtimes that each machine measured in a sweep on real nodes. */
 export async function compareMachines(folder: string, cells: number): Promise<readonly SweepMachine[]> {
   const ofCells: TrialRecord[][] = [];
   for (let cell = 0; cell < cells; cell += 1) ofCells.push(await trialsOf(folder, cell));
-  const machines = compared(ofCells);
-  await writeWhole(join(folder, SWEEP_FILES.machines), formatJson(machines));
-  return machines;
+  return compared(ofCells);
 }
 
 async function trialsOf(folder: string, cell: number): Promise<TrialRecord[]> {

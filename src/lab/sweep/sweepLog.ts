@@ -8,6 +8,7 @@ import { withStretchPerCell, type Sweep } from '../../shared/sweep/sweep';
 import { monotonicMs } from '../../shared/basics/time';
 import { unlock } from '../basics/folderLock';
 import { beginRunFolder } from '../runs/folder';
+import { HeldFiles } from '../runs/heldFiles';
 import { lockResult } from '../runs/resultLock';
 import { formatJson } from '../runs/jsonFile';
 import { Pace } from '../runs/pace';
@@ -58,6 +59,7 @@ export class SweepLog {
   readonly repairs: string[] = [];
   /** Stalls measured on this machine, shared by all cells. New stalls affect the results from the next checkpoint. */
   readonly stalls = new StallTally();
+  readonly held = new HeldFiles();
   #savedStalls: MeasuredStalls | undefined;
   readonly #lock: string;
   readonly #file: SweepFile;
@@ -98,7 +100,7 @@ export class SweepLog {
         ...planned,
         runId,
         log: new CellLog(sweep.stop),
-        folder: new CellFolder(cellsFolder, cellFile, version),
+        folder: new CellFolder(cellsFolder, cellFile, this.held, version),
       };
     });
     this.#recount();
@@ -238,6 +240,11 @@ export class SweepLog {
     await this.#checkpointNowAndThen();
   }
 
+  /** @throws LabError `io` if a recorded trial could not be stored */
+  requireSaved(): void {
+    for (const { folder } of this.#cells) folder.requireSaved();
+  }
+
   /** Marks a cell as failed because no trial can be run with its settings. */
   fail(cell: number, problem: string): void {
     const { log } = this.#require(cell);
@@ -251,12 +258,13 @@ export class SweepLog {
   async checkpoint(): Promise<void> {
     this.#checkpointMs = monotonicMs();
     this.#applyStalls();
+    const unsaved = this.#cells.reduce((sum, { folder }) => sum + folder.unsaved, 0);
     const stand: SweepStand = {
       format: 1,
-      complete: this.isComplete,
+      complete: this.isComplete && unsaved === 0,
       cells: this.size,
       cellsDone: this.#cellsDone,
-      trialsDone: this.#trials,
+      trialsDone: this.#trials - unsaved,
       problems: this.#cells.flatMap(({ cell, log: { problem } }) =>
         problem === null ? [] : [{ cell, problem }],
       ),
@@ -264,8 +272,16 @@ export class SweepLog {
       stalls: this.#savedStalls,
     };
     const rows = this.#cells.map((cell) => ({ ...cell, ...this.cell(cell.cell) }));
-    await writeWhole(join(this.folder, SWEEP_FILES.cells), formatCells(this.#file, rows));
-    await writeWhole(join(this.folder, SWEEP_FILES.progress), formatJson(stand));
+    await this.writeDerived('cells', formatCells(this.#file, rows));
+    await this.writeDerived('progress', formatJson(stand));
+    // A held file takes seconds to refuse, which must not count towards the next checkpoint.
+    this.#checkpointMs = monotonicMs();
+  }
+
+  /** Writes one of the files that follow from the sweep's trials. @throws LabError `io`, but not for a held file */
+  writeDerived(file: 'cells' | 'progress' | 'machines', content: string): Promise<void> {
+    const path = join(this.folder, SWEEP_FILES[file]);
+    return this.held.update(path, () => writeWhole(path, content));
   }
 
   /**
@@ -279,6 +295,7 @@ export class SweepLog {
         if (!log.done && log.trials > 0) await folder.writeSummary(log.summary(folder.path));
       }
       await this.checkpoint();
+      await this.held.catchUp('Close it there, and then resume or export the sweep.');
       this.#state = state;
       this.#problem = problem;
     } catch (error) {

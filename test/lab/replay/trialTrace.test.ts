@@ -1,6 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { HeldFiles } from '../../../src/lab/runs/heldFiles';
 import { loadTrials } from '../../../src/lab/runs/library';
 import { TraceRecorder } from '../../../src/lab/runs/traces';
 import { asWritten, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
@@ -134,7 +135,7 @@ describe('the split votes that have a timeline', () => {
     const file = join(runsFolder, runId, 'experiment.json');
     await writeFile(file, (await readFile(file, 'utf8')).replace('"simulation"', '"processes"'));
     expect(await found(runId)).toEqual([]);
-    const recorder = await TraceRecorder.open(join(runsFolder, runId));
+    const recorder = await TraceRecorder.open(join(runsFolder, runId), new HeldFiles());
     for (const trace of traces) await recorder.append(trace);
     expect(await found(runId)).toEqual([split[1]]);
   });

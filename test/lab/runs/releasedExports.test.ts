@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parse } from 'csv-parse/sync';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { HeldFiles } from '../../../src/lab/runs/heldFiles';
 import { exportRun, exportTogether } from '../../../src/lab/runs/exportRun';
 import { importFile, importRun } from '../../../src/lab/runs/importRun';
 import { loadTrials, runInfo } from '../../../src/lab/runs/library';
@@ -146,7 +147,7 @@ describe('a sweep of 0.6.0', () => {
 
   it('is resumed with the version of each trial, which an import keeps', async () => {
     const { file } = await openCell(sweeps, { sweepId, cell: 0 });
-    const resumed = new CellFolder(folder, file, '0.7.0');
+    const resumed = new CellFolder(folder, file, new HeldFiles(), '0.7.0');
     await cp(cell, resumed.path, { recursive: true });
     const { length } = await resumed.recover(expect.unreachable);
     const [{ trial }] = simulateTrials({ experiment: file.experiment });

@@ -80,10 +80,7 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
   }
   await checkOutput(out, (await Promise.all(found.map(({ folder }) => storedFilesIn(folder)))).flat());
   await writeOutput(out, content).catch((error: unknown) => {
-    const reason = messageOf(error instanceof LabError ? error.cause : error);
-    throw new LabError('bad-argument', `Cannot write the report to ${out}: ${reason}.`, {
-      cause: error,
-    });
+    throw new LabError('bad-argument', `Cannot write the report. ${messageOf(error)}`, { cause: error });
   });
   print(out);
   if (flags.open) await openBrowser(out);
