@@ -79,6 +79,23 @@ describe('a cluster of real processes', () => {
     expect(events.slice(seen)).toEqual([]);
   });
 
+  it('keeps the term of a node that restarts during a freeze, and then lets it take part', async () => {
+    const c = await start();
+    const leader = await agreement(c);
+    const down = c.servers.find((id) => id !== leader)!;
+    await perform(c, { type: 'crash', node: down });
+    const { currentTerm } = nodeOf(c, leader);
+    await c.frozenDuring(async () => {
+      await perform(c, { type: 'restart', node: down });
+      const slow = { nodes: 3, electionTimeoutMinMs: 1100, electionTimeoutMaxMs: 1500 };
+      const { cluster: other } = await startCluster(slow);
+      await until('the other cluster’s leader', () => other.members.leader);
+      expect(nodeOf(c, down)).toMatchObject({ role: 'follower', currentTerm });
+    });
+    await put(c, 'key', 'value');
+    await until('the restarted node’s commit', () => nodeOf(c, down).commitIndex >= 2);
+  });
+
   it('starts, elects and replicates', async () => {
     const c = await start();
     await agreement(c);

@@ -311,7 +311,10 @@ export class Cluster {
     }
   }
 
-  /** Returns a function that ends the freeze. The nodes run again once every overlapping freeze has ended. */
+  /**
+   * Returns a function that ends the freeze. The nodes run again once every overlapping freeze has ended. A node that
+   * starts or resumes meanwhile is frozen then.
+   */
   #freeze(): () => void {
     const running = () => this.servers.filter((id) => this.members.runs(id));
     this.#freezes += 1;
@@ -326,6 +329,10 @@ export class Cluster {
         this.members.send(id, { type: 'thaw', timing: this.tuning.timing(id), graceMs });
       this.workload.thaw();
     };
+  }
+
+  #freezeLatecomer(id: NodeId): void {
+    if (this.#freezes > 0) this.members.send(id, { type: 'freeze' });
   }
 
   reportEvery(intervalMs: number): void {
@@ -397,6 +404,7 @@ export class Cluster {
 
   /** Call when a paused node resumes. Discards round-trip measurements, as its late replies would distort them. */
   resumed(id: NodeId): void {
+    this.#freezeLatecomer(id);
     const nowMs = this.clock.nowMs();
     this.#forgetRoundTrips(nowMs, this.network.delays);
     this.leaderBack(id, nowMs);
@@ -448,12 +456,14 @@ export class Cluster {
       if (this.hosting === undefined || this.#stopped) throw error;
       return listen();
     });
-    if (oldPort !== null && node.port !== oldPort) {
-      // A node that is still starting learns all ports when it joins.
-      const joined = this.members.present.filter(({ process }) => process !== 'starting');
-      for (const peer of joined) peer.send({ type: 'peers', ports: this.members.ports });
-    }
+    if (oldPort !== null && node.port !== oldPort) this.#announcePorts();
     return recovered;
+  }
+
+  /** Leaves out the nodes that are still starting, because the ports would make them run Raft before `joinNode`. */
+  #announcePorts(): void {
+    const joined = this.members.present.filter(({ process }) => process !== 'starting');
+    for (const peer of joined) peer.send({ type: 'peers', ports: this.members.ports });
   }
 
   /**
@@ -462,6 +472,7 @@ export class Cluster {
    */
   joinNode(id: NodeId): void {
     const node = this.members.require(id);
+    this.#freezeLatecomer(id);
     node.join(this.members.ports);
     for (const change of this.#nodeConfigs.changesSince(id)) node.send(change);
   }
@@ -472,7 +483,7 @@ export class Cluster {
    */
   async startNewcomer(node: NodeHandle): Promise<void> {
     await node.listen(() => this.#nodeConfigs.config(node));
-    for (const id of this.servers) this.members.send(id, { type: 'peers', ports: this.members.ports });
+    this.#announcePorts();
     this.network.change(withNewcomer(this.network.faults, node.id, this.membership.voters));
     this.joinNode(node.id);
   }

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { perform } from '../../../src/lab/faults/actions';
+import { crashTogether, recoverTogether } from '../../../src/lab/faults/processActions';
 import { Cluster } from '../../../src/lab/cluster/cluster';
 import type { Action } from '../../../src/shared/cluster/action';
 import type { LabEvent } from '../../../src/shared/cluster/labEvent';
@@ -84,6 +85,43 @@ describe('a frozen cluster', () => {
     );
     expect(receivers('freeze')).toEqual([1, 4, 5]);
     expect(receivers('thaw')).toEqual([1, 4, 5]);
+  });
+
+  const stepsOf = (id: number) =>
+    nodes.sent.flatMap(({ to, message: { type } }) =>
+      to === id && ['peers', 'resume', 'freeze', 'thaw'].includes(type) ? type : [],
+    );
+
+  async function startTogether() {
+    (await recoverTogether(cluster, [2, 3])).start();
+  }
+
+  it.each([
+    ['restarts', 2, () => perform(cluster, { type: 'restart', node: 2 })],
+    ['restarts with others', 2, startTogether],
+    ['is added', 6, () => cluster.startNewcomer(cluster.members.newcomer(6))],
+  ])('freezes a node that %s before it runs Raft, and thaws it with the others', async (_, id, begin) => {
+    await startWithLeader();
+    await passing(crashTogether(cluster, [2, 3]));
+    const starting = begin();
+    await cluster.frozenDuring(() => passing(starting));
+    expect(stepsOf(id)).toEqual(['freeze', 'peers', 'thaw']);
+  });
+
+  it('does not let a newcomer start a node that is held back', async () => {
+    await startWithLeader();
+    await act({ type: 'crash', node: 2 });
+    await passing(cluster.recoverNode(2));
+    await cluster.frozenDuring(() => passing(cluster.startNewcomer(cluster.members.newcomer(6))));
+    cluster.joinNode(2);
+    expect(stepsOf(2)).toEqual(['peers']);
+  });
+
+  it('freezes a node whose pause ends, and thaws it with the others', async () => {
+    await startWithLeader();
+    await act({ type: 'pause', node: 2 });
+    await cluster.frozenDuring(() => act({ type: 'resume', node: 2 }));
+    expect(stepsOf(2)).toEqual(['resume', 'freeze', 'thaw']);
   });
 });
 
@@ -702,6 +740,17 @@ describe('a guarded cluster', () => {
     await passing(cluster.retune({ heartbeatMs: 50 }));
     expect(sentToA().slice(-2)).toEqual(['thaw', 'retune']);
     expect(await timeOut(0, 2000)).toBeUndefined();
+  });
+
+  it('halts a node that was still starting, until the others run again', async () => {
+    await act({ type: 'crash', node: 1 });
+    await passing(cluster.recoverNode(1));
+    expect(await timeOut(5, 4000, 40)).toBe('halted');
+    cluster.joinNode(1);
+    expect(sentToA()).toContain('freeze');
+    expect(sentToA()).not.toContain('thaw');
+    cluster.guard.resume();
+    expect(sentToA().at(-1)).toBe('thaw');
   });
 
   it('is halted if the lab stays behind its reports', async () => {
