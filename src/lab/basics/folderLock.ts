@@ -11,8 +11,11 @@ import { livenessOf, ownIdentity, type Liveness } from './processIdentity';
  * another live process. Names are never reused, so deleting a stale lock cannot delete a new one. The name identifies
  * the owner, so a lock is valid even if a crash or a full disk left it empty. The file's lines are the host name and
  * the folder's inode and path.
+ *
+ * The owner's `hardware` follows the name's eight random digits without a dash, so that versions up to 0.8.0, which
+ * neither write nor read it, still recognise the lock.
  */
-const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]+\.(lock|edit)$/;
+const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]{1,8}([\da-f]*)\.(lock|edit)$/;
 const MAX_BACKOFF_MS = 50;
 
 /** Two independent kinds of lock: `lock` is held while a folder is in use, and `edit` while a small file is changed. */
@@ -39,10 +42,11 @@ export function isHeld({ owner }: FolderLock): boolean {
 export async function locksIn(folder: string, purpose: Purpose = 'lock'): Promise<FolderLock[]> {
   const locks: FolderLock[] = [];
   for (const name of await readdir(folder)) {
-    const [, pid, started, machine = '', boot = '', namespace = '', ending] = LOCK_NAME.exec(name) ?? [];
+    const [, pid, started, machine = '', boot = '', namespace = '', hardware = '', ending] =
+      LOCK_NAME.exec(name) ?? [];
     if (ending !== purpose) continue;
     const path = join(folder, name);
-    const identity = { pid: Number(pid), started: Number(started), machine, boot, namespace };
+    const identity = { pid: Number(pid), started: Number(started), machine, hardware, boot, namespace };
     const [host = '', ...place] = (await readFile(path, 'utf8').catch(() => '')).split('\n');
     const owner = await livenessOf(identity);
     // A lock is a copy only if both inode and path differ: a move changes the path, and some file systems change
@@ -63,11 +67,13 @@ export async function locksIn(folder: string, purpose: Purpose = 'lock'): Promis
  * @throws the file system's error
  */
 export async function lockFolder(folder: string, purpose: Purpose = 'lock'): Promise<string | FolderLock> {
-  const { pid, started, machine, boot, namespace } = await ownIdentity();
+  const { pid, started, machine, hardware, boot, namespace } = await ownIdentity();
   for (;;) {
     const held = (await locksIn(folder, purpose)).find(isHeld);
     if (held !== undefined) return held;
-    const name = [pid, started, machine, boot, namespace, randomBytes(4).toString('hex')].join('-');
+    const name = [pid, started, machine, boot, namespace, randomBytes(4).toString('hex') + hardware].join(
+      '-',
+    );
     const path = join(folder, `${name}.${purpose}`);
     try {
       await writeFile(path, '', { flag: 'wx' });

@@ -12,7 +12,10 @@ export interface ProcessIdentity {
    * Process start time. On Linux, clock ticks since boot, unaffected by clock changes; elsewhere, Unix time in seconds.
    */
   readonly started: number;
+  /** Hash of the host name and, on Linux, the machine ID, which the clones of an image may share. */
   readonly machine: string;
+  /** Hash of a Mac's hardware UUID, since a Mac's host name changes with the network. Empty if unknown. */
+  readonly hardware: string;
   /** Hash of the Linux boot ID. On other systems, the same as `machine`. */
   readonly boot: string;
   /** Hash of the Linux pid namespace, as one container cannot see the processes of another. */
@@ -37,6 +40,7 @@ export async function ownIdentity(): Promise<ProcessIdentity> {
     pid,
     started: IS_LINUX ? ((await linuxStatus(pid))?.started ?? 0) : Math.ceil(performance.timeOrigin / 1000),
     machine,
+    hardware: await macHardware(),
     boot: bootId === '' ? machine : hash(bootId),
     namespace: hash(await linuxFact(readlink, '/proc/self/ns/pid')),
   };
@@ -44,8 +48,10 @@ export async function ownIdentity(): Promise<ProcessIdentity> {
 }
 
 export async function livenessOf(other: ProcessIdentity): Promise<Liveness> {
-  const { pid, machine, boot, namespace, started } = await ownIdentity();
-  if (other.boot !== boot) return other.machine === machine ? 'ended' : 'unknown';
+  const { pid, machine, hardware, boot, namespace, started } = await ownIdentity();
+  if (hardware !== '' && other.hardware !== '') {
+    if (other.hardware !== hardware) return 'unknown';
+  } else if (other.boot !== boot) return other.machine === machine ? 'ended' : 'unknown';
   if (other.namespace !== namespace) return 'unknown';
   if (other.pid === pid) return other.started === started ? 'running' : 'ended';
   return isPidInUse(other.pid) && !(await hasEndedUnderItsPid(other)) ? 'running' : 'ended';
@@ -83,13 +89,24 @@ async function startTimeOf(pid: number): Promise<number> {
     process.platform === 'win32'
       ? ['powershell.exe', ['-NoProfile', '-Command', onWindows]]
       : ['ps', ['-o', 'lstart=', '-p', `${pid}`]];
+  return Date.parse(`${(await outputOf(program, words)).replace('GMT', '').trim()} GMT`) / 1000;
+}
+
+async function macHardware(): Promise<string> {
+  if (process.platform !== 'darwin') return '';
+  const device = await outputOf('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']).catch(() => '');
+  const uuid = /"IOPlatformUUID" = "([^"]+)"/.exec(device)?.[1];
+  return uuid === undefined ? '' : hash(uuid);
+}
+
+async function outputOf(program: string, words: readonly string[]): Promise<string> {
   const env = { ...process.env, TZ: 'UTC', LC_ALL: 'C' };
   const { stdout } = await promisify(execFile)(program, words, {
     env,
     windowsHide: true,
     timeout: QUERY_TIMEOUT_MS,
   });
-  return Date.parse(`${stdout.replace('GMT', '').trim()} GMT`) / 1000;
+  return stdout;
 }
 
 /** Reads a Linux system file or link. Returns an empty string on other systems, or if it is missing or inaccessible. */
