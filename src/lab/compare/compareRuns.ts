@@ -13,8 +13,10 @@ import { differingSettings } from '../../shared/results/runs/differingSettings';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { whereMeasured } from '../../shared/pools/result';
+import { distinctRuns } from '../runs/copiedRuns';
 import { digestOfRun } from '../runs/digestFile';
 import { runInfo } from '../runs/library';
+import { openRun } from '../runs/openRun';
 import { pooledDigest } from '../runs/pool';
 import { runFolderOf } from '../runs/folder';
 import { quantileEstimate } from '../statistics/difference';
@@ -50,6 +52,9 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
       return { ...sampled, result: { ...result, ...whereMeasured(undefined, origin) } };
     }),
   );
+  const { repeats } = await distinctRuns(
+    await Promise.all(request.runIds.map((runId) => openRun(runsFolder, runId))),
+  );
   const base = loaded.find(({ compared }) => compared.runId === baseline);
   const others = loaded.filter((run) => run !== base);
   const { tests, differences } = base ? runDifferences(others, base) : { tests: 0, differences: [] };
@@ -67,6 +72,7 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
     runs: loaded.map(({ compared }) => compared),
     settings: differingSettings(infos),
     differences,
+    ...(repeats.length > 0 && { repeats }),
   };
 }
 

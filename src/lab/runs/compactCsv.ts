@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { columnOf, csvRows, VERSION_COLUMN } from '../../shared/basics/csv';
 import { withDelayLabels } from '../../shared/delays/distribution';
 import { SPLIT_VOTE_COLUMN, splitVoteOf, type TrialField } from '../../shared/results/trialColumns';
+import type { CountedRun } from './copiedRuns';
 import { RUN_FILES } from './folder';
-import type { OpenRun } from './openRun';
 import { readTrialRows } from './readTrials';
 import { measuringVersion, SWEEP_COLUMN } from './settingColumns';
 
@@ -31,10 +31,11 @@ export const COMPACT_HEADER = csvRows([
   [...IDS.map(columnOf), SPLIT_VOTE_COLUMN, ...VALUES.map(columnOf), VERSION_COLUMN, SWEEP_COLUMN],
 ]);
 
-/** Yields the compact CSV rows of a run. @throws LabError `bad-file` */
-export async function* compactRows({ folder, file }: OpenRun): AsyncGenerator<string> {
+/** Yields the compact CSV rows of the trials that count for a run. @throws LabError `bad-file` */
+export async function* compactRows({ folder, file, repeated }: CountedRun): AsyncGenerator<string> {
   let latency: string | null = null;
-  for await (const rows of readTrialRows(join(folder, RUN_FILES.trials))) {
+  for await (const all of readTrialRows(join(folder, RUN_FILES.trials))) {
+    const rows = all.filter(({ trial }) => !repeated.has(trial.trial));
     if (rows[0] === undefined) continue;
     // Runs stored by 0.4.0 list every sample of the round trips between sites.
     latency ??= withDelayLabels(rows[0].trial.latency);

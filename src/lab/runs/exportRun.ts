@@ -4,19 +4,22 @@ import type { ExportRequest, PoolExportKind } from '../../shared/results/export'
 import { runsInName } from '../../shared/results/exportName';
 import { readAbout } from './about';
 import { COMPACT_HEADER, compactRows } from './compactCsv';
+import { distinctRuns, type CountedRun, type DistinctRuns } from './copiedRuns';
 import { endOfLineAt } from './csvLines';
 import { stateOfRun } from './damage';
 import { digestOfRun } from './digestFile';
 import { RUN_FILES } from './folder';
 import { formatJson } from './jsonFile';
 import { openRun, type OpenRun } from './openRun';
-import { MIME_TYPES, outgoingFile, textFile, type OutgoingFile } from './outgoingFile';
-import { poolTrials } from './pool';
-import { readLines } from './readTrials';
+import { MIME_TYPES, outgoingFile, textFile, type OutgoingFile, type Pieces } from './outgoingFile';
+import { poolDistinct } from './pool';
+import { readLines, readTrialRows } from './readTrials';
 import { runAsJson } from './runJson';
+import { rowSettings } from './settingColumns';
 import { storedRows } from './storedRows';
 import { TERMS_HEADER } from './termsCsv';
 import { TRIALS_HEADER } from './trialsCsv';
+import { TrialWriter } from './trialWriter';
 import { upgradedRows } from './upgradeTrials';
 
 export type MakeReport = (runsFolder: string, runId: string) => Promise<string>;
@@ -59,21 +62,43 @@ export async function exportRun(
 }
 
 /**
- * Exports the trials of several runs, in the given order, as one CSV or one pooled summary. Reading the file throws
- * LabError `bad-file` if a run's trials cannot be read.
+ * Exports the distinct trials of several runs, in the given order, as one CSV or one pooled summary. Reading the file
+ * throws LabError `bad-file` if a run's trials cannot be read.
  */
 export async function exportTogether(runs: readonly OpenRun[], kind: PoolExportKind): Promise<OutgoingFile> {
   const name = await nameOf(runs);
+  const distinct = distinctRuns(runs);
+  const warnings = distinct.then(warningsOf, () => []);
   if (kind === 'summary') {
-    const json = poolTrials(runs).then(({ summary }) => formatJson(summary));
-    return textFile(`${name}-summary.json`, MIME_TYPES.json, json);
+    const json = distinct.then(async (found) => formatJson((await poolDistinct(found.runs)).summary));
+    return { ...textFile(`${name}-summary.json`, MIME_TYPES.json, json), warnings };
   }
-  const sources = runs.map((run) => {
-    const path = join(run.folder, RUN_FILES.trials);
-    return { path, read: () => (kind === 'compact' ? compactRows(run) : upgradedRows(path, run.file)) };
-  });
   const header = kind === 'compact' ? COMPACT_HEADER : TRIALS_HEADER;
-  return outgoingFile(`${name}-${kind}.csv`, MIME_TYPES.csv, storedRows(header, sources));
+  const read = kind === 'compact' ? compactRows : fullRows;
+  const rows = distinct.then((found) =>
+    storedRows(
+      header,
+      found.runs.map((run) => ({ path: trialsOf(run), omitted: run.repeated.size, read: () => read(run) })),
+    ),
+  );
+  return { ...outgoingFile(`${name}-${kind}.csv`, MIME_TYPES.csv, rows), warnings };
+}
+
+function warningsOf({ repeats, clashes }: DistinctRuns): string[] {
+  return [...repeats.map((sentence) => `${sentence} Each trial is exported once.`), ...clashes];
+}
+
+const trialsOf = ({ folder }: OpenRun): string => join(folder, RUN_FILES.trials);
+
+/** Streams the rows that count for a run. If some are left out, the first of the others gets the run's experiment. */
+async function* fullRows(run: CountedRun): Pieces {
+  if (run.repeated.size === 0) {
+    yield* upgradedRows(trialsOf(run), run.file);
+    return;
+  }
+  const writer = new TrialWriter(rowSettings(run.file));
+  for await (const rows of readTrialRows(trialsOf(run)))
+    yield writer.encodeRows(rows.filter(({ trial }) => !run.repeated.has(trial.trial)));
 }
 
 async function nameOf(runs: readonly OpenRun[]): Promise<string> {

@@ -9,6 +9,8 @@ export interface OutgoingFile {
   readonly mimeType: string;
   /** Number of data rows, excluding the header. Null if the file is not a table, or if `open` will fail. */
   readonly rows: Promise<number | null>;
+  /** Sentences to show when the file is saved, such as what it leaves out. */
+  readonly warnings?: Promise<readonly string[]>;
   /** Streams the file's content in chunks. Strings are to be encoded as UTF-8. */
   open(): Pieces;
 }

@@ -34,7 +34,7 @@ export class RowsOfRun {
     return this.#requestedTrials;
   }
 
-  /** Whether a row is the first of another run with the same id, as in an export of a run and its copy. */
+  /** Whether a row is the first of another run with the same id, such as a copy that was resumed on its own. */
   isFollowedBy({ trial, settings }: TrialRow): boolean {
     const field = settings.get('experiment');
     return field !== undefined && partName(field) === 'experiment' && this.#seen.has(trial.trial);

@@ -11,6 +11,8 @@ export interface RowSource {
   readonly path: string;
   /** Streams that file's rows in the form of the export, without a header. */
   readonly read: () => Pieces;
+  /** Number of the file's rows that `read` leaves out. */
+  readonly omitted?: number;
 }
 
 /** Prepares one CSV of the rows that the sources have now. A partly written last row and later rows are left out. */
@@ -18,9 +20,9 @@ export async function storedRows(header: string, sources: readonly RowSource[]):
   const sized = await Promise.all(
     sources.map(async (source) => ({ ...source, bytes: await sizeOf(source.path) })),
   );
-  const counted = await fewAtOnce(sized, async ({ path, bytes, read }) => ({
+  const counted = await fewAtOnce(sized, async ({ path, bytes, read, omitted = 0 }) => ({
     read,
-    rows: await countRows(path, bytes),
+    rows: (await countRows(path, bytes)) - omitted,
   }));
   return {
     rows: counted.reduce((sum, { rows }) => sum + rows, 0),

@@ -50,7 +50,13 @@ export class FileTransfer {
       else {
         this.#stage = 'writing';
         const savedAs = await destination(this.#content(), signal);
-        this.#end({ state: 'completed', savedAs, rows: this.#rows });
+        const warnings = (await this.file.warnings) ?? [];
+        this.#end({
+          state: 'completed',
+          savedAs,
+          rows: this.#rows,
+          ...(warnings.length > 0 && { warnings }),
+        });
       }
     } catch (error) {
       const problem = messageOf(this.#readError ?? error);

@@ -2,7 +2,7 @@ import { asClause, capitalised, count, inSeries, UNKNOWN } from '../basics/forma
 import { whyNoSplitRate } from '../experiment/experimentKinds';
 import { countedElections } from '../results/metrics';
 import {
-  damageInWords,
+  warningsOn,
   type ComparedMetric,
   type ComparedRun,
   type Comparison,
@@ -30,7 +30,7 @@ export function differenceBlocks(comparison: Comparison): Block[] {
   const { runs, baseline, ranges, differences, tests } = comparison;
   const titleOf = (runId: string) => `${labelOf(runs, runId)} vs ${labelOf(runs, baseline)}`;
   return blocksOf(
-    text(damageInWords(runs), 'warn'),
+    text(warningsOn(comparison), 'warn'),
     lead(ranges?.headline ?? verdictInWords(comparison)),
     text(ranges?.why ?? null),
     tests > 1 &&

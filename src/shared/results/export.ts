@@ -55,7 +55,12 @@ export type WindowContent = Readonly<z.infer<typeof windowContentSchema>>;
 
 export type ExportOutcome =
   /** `savedAs` is the file's path, or null if a browser has received the file. */
-  | { readonly state: 'completed'; readonly savedAs: string | null; readonly rows: number | null }
+  | {
+      readonly state: 'completed';
+      readonly savedAs: string | null;
+      readonly rows: number | null;
+      readonly warnings?: readonly string[];
+    }
   | { readonly state: 'cancelled' }
   | { readonly state: 'failed'; readonly problem: string };
 

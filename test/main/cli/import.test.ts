@@ -52,9 +52,12 @@ it('import makes a run of each run in a file, and says which one was thinned', a
   expect(imported).toEqual({ fileName: 'written', runId: '2027-01-01T22-37-04Z-fast' });
 });
 
-it('import takes an export of two runs with the same id', async () => {
-  const path = await written(`report ${LONG_PINGS} ${LONG_PINGS} --csv full --out`);
-  expect((await raftLab('import', path)).err).toContain('Imported 2 runs.');
+it('report says that it writes a run once although it is named twice', async () => {
+  const path = join(folder, 'twice.csv');
+  const { err } = await raftLab(`report ${LONG_PINGS} ${LONG_PINGS} --csv full --out`, path);
+  expect(err).toContain('is named twice. Each trial is exported once.');
+  const once = await written(`report ${LONG_PINGS} --csv full --out`);
+  expect(await readFile(path, 'utf8')).toBe(await readFile(once, 'utf8'));
 });
 
 it.each([

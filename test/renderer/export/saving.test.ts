@@ -126,3 +126,10 @@ describe('an export in the desktop app', () => {
     expect(await shownAt(7000, { state: 'cancelled' })).toEqual([]);
   });
 });
+
+it('the warnings of a saved export are shown', async () => {
+  const outcome = { state: 'completed', savedAs: null, rows: 2, warnings: ['Run b repeats 2 trials of a.'] };
+  vi.spyOn(lab, 'followExport').mockResolvedValue(outcome);
+  useSaving().saveChart(chart, 'runs', 'csv');
+  expect(await messages()).toContain('problem: Run b repeats 2 trials of a.');
+});

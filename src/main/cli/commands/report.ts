@@ -13,7 +13,7 @@ import { REPORT_FILE } from '../../../lab/runs/folder';
 import { openRun } from '../../../lab/runs/openRun';
 import { writeOutput } from '../../../lab/runs/outputFile';
 import { LabError, messageOf } from '../../../shared/basics/errors';
-import { damageInWords } from '../../../shared/results/runs/comparison';
+import { damageInWords, warningsOn } from '../../../shared/results/runs/comparison';
 import { checkOutput, storedFilesIn } from '../../../service/protectedFiles';
 import { VERSION } from '../../../service/version';
 import { command } from '../../../terminal/commandLine/command';
@@ -105,7 +105,7 @@ async function csvFile(found: readonly Kept[], flags: Values<typeof FLAGS>): Pro
   return {
     content: await textOf(file.open()),
     path: `${flags.csv ?? ''}.csv`,
-    warnings: damageInWords(states),
+    warnings: [...damageInWords(states), ...((await file.warnings) ?? [])],
   };
 }
 
@@ -135,6 +135,6 @@ async function comparisonReport(found: readonly Kept[], flags: Values<typeof FLA
   return {
     content: comparisonReportPage(read),
     path: 'comparison.html',
-    warnings: damageInWords(read.comparison.runs),
+    warnings: warningsOn(read.comparison),
   };
 }

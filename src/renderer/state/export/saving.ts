@@ -43,7 +43,8 @@ export const useSaving = defineStore('saving', () => {
     // The message stays, because it may name the only whole copy of the file.
     if (outcome.state === 'failed') toasts.failure(`${fileName} was not saved. ${outcome.problem}`);
     if (outcome.state !== 'completed') return;
-    const { savedAs, rows } = outcome;
+    const { savedAs, rows, warnings = [] } = outcome;
+    if (warnings.length > 0) toasts.problem(warnings.join(' '));
     const size = rows === null ? '' : ` — ${plural(rows, 'row')}`;
     if (savedAs === null) toasts.done(`${fileName} saved to your downloads${size}`);
     else

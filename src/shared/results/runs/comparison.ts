@@ -121,4 +121,13 @@ export interface Comparison {
   /** The settings in which the runs differ, with values in the order of `runs`. */
   readonly settings: readonly DifferingSetting[];
   readonly differences: readonly RunDifference[];
+  /** One sentence per run that repeats trials of another, as a copy of its folder does. Absent if none does. */
+  readonly repeats?: readonly string[];
+}
+
+export function warningsOn({ runs, repeats = [] }: Comparison): string[] {
+  return [
+    ...damageInWords(runs),
+    ...repeats.map((sentence) => `${sentence} They are not independent samples.`),
+  ];
 }

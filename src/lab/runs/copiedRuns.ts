@@ -1,0 +1,82 @@
+import { join } from 'node:path';
+import { plural } from '../../shared/basics/format';
+import { groupBy } from '../../shared/basics/groupBy';
+import { canonical } from '../../shared/basics/same';
+import { readAbout } from './about';
+import { fewAtOnce } from './fewAtOnce';
+import { RUN_FILES } from './folder';
+import type { OpenRun } from './openRun';
+import { readTrialRows } from './readTrials';
+import { repeatsAmong } from './repeatedTrials';
+import { SWEEP_COLUMN } from './settingColumns';
+
+/** A run among several, with the numbers of its trials that count for another of them. */
+export interface CountedRun extends OpenRun {
+  readonly repeated: ReadonlySet<number>;
+}
+
+export interface DistinctRuns {
+  /** The given runs in their order, without those whose trials are all repeated. */
+  readonly runs: readonly CountedRun[];
+  /** One sentence per run with repeated trials, such as "Run b repeats 20 trials of a." */
+  readonly repeats: readonly string[];
+  /** One sentence per run that has trials of its own under the id of another run. */
+  readonly clashes: readonly string[];
+}
+
+/**
+ * Counts each trial once among runs that may include a copy of a folder, or an import of an export.
+ *
+ * @throws LabError `bad-file` if the trials of a run and its copy cannot be compared
+ */
+export async function distinctRuns(all: readonly OpenRun[]): Promise<DistinctRuns> {
+  if (all.length < 2)
+    return { runs: all.map((run) => ({ ...run, repeated: new Set() })), repeats: [], clashes: [] };
+  const sources = await fewAtOnce(all, async (run) => {
+    const path = join(run.folder, RUN_FILES.trials);
+    const ids = await idsInRows(run, path, all);
+    const { imported } = await readAbout(run.folder);
+    const measuredAs = imported === null ? ids : [imported.runId, imported.sweepId];
+    const settings = { ...run.file.experiment, name: null, trials: null, concurrency: null };
+    return { run, path, id: canonical(ids), origin: canonical([measuredAs, settings]) };
+  });
+  const found = await repeatsAmong(sources);
+  const kept = sources.filter((source) => found.get(source)?.isCopy !== true);
+  const nameOf = ({ runId, folder }: OpenRun): string =>
+    all.some((other) => other.runId === runId && other.folder !== folder) ? folder : runId;
+  return {
+    runs: kept.map((source) => ({ ...source.run, repeated: found.get(source)?.repeated ?? new Set() })),
+    repeats: [...found]
+      .filter(([, { repeated }]) => repeated.size > 0)
+      .map(([{ run }, { repeated, longest }]) =>
+        run.folder === longest.run.folder
+          ? `Run ${nameOf(run)} is named twice.`
+          : `Run ${nameOf(run)} repeats ${plural(repeated.size, 'trial')} of ${nameOf(longest.run)}.`,
+      ),
+    clashes: [...groupBy(kept, ({ id }) => id).values()].flatMap(([first, ...others]) =>
+      others.flatMap(({ run }) =>
+        first === undefined
+          ? []
+          : `Runs ${nameOf(first.run)} and ${nameOf(run)} have different trials under the same run_id.`,
+      ),
+    ),
+  };
+}
+
+/** Returns the `run_id` and `sweep_id` of a run's rows, which a copy keeps whatever its folder is called. */
+async function idsInRows(
+  { file, settings }: OpenRun,
+  path: string,
+  all: readonly OpenRun[],
+): Promise<(string | undefined)[]> {
+  if (settings === 'rebuilt') {
+    for await (const [row] of readTrialRows(path))
+      if (row !== undefined) return [row.trial.runId, row.settings.get(SWEEP_COLUMN) ?? file.sweepId];
+  }
+  if (file.sweepId === undefined) return [file.runId, undefined];
+  // A cell of 0.6.0 or earlier takes its sweep's id from the folder, so only its start shows that it is a copy.
+  const twin = all.find(
+    (other) => other.file.startedAt === file.startedAt && other.file.runId === file.runId,
+  );
+  return [file.runId, (twin?.file ?? file).sweepId];
+}
