@@ -6,9 +6,10 @@ import type { Episode } from './episode';
 import { exitOf } from './leaderExit';
 import { lossIn, lostQuorum } from './lostLeader';
 import { isTimeout, namesLostLeader } from './events';
-import type { LogEvent, Member } from './member';
+import { timeOf, type LogEvent, type Member } from './member';
 import { isWithoutLeaderSince } from './outage';
 import { RESTART_INTO_CAMPAIGN } from './termJump';
+import { untimedExit } from './untimed';
 import type { Loss, Trouble, Verdict } from './verdict';
 
 export const AFTER_START = 'the start of a member';
@@ -94,11 +95,21 @@ function lossBefore(episode: Episode, troubles: readonly Trouble[]): Loss | null
   return (wasLed ? null : lostQuorum(cluster, earlier, atMs)) ?? loss;
 }
 
-function troublesIn(episode: Episode, eventsOf: (member: Member) => readonly LogEvent[]): Trouble[] {
+/** Returns the event that ended the old leader's term, if it belongs to this election. */
+function endOfTerm(episode: Episode): LogEvent | undefined {
+  if (timeOf(episode.won.first.event) === null) {
+    // Any other end is explained by the lines around it, which only timestamps tell from older ones.
+    const exit = untimedExit(episode);
+    return exit?.sign.type === 'stopping' || exit?.sign.type === 'died' ? exit : undefined;
+  }
   const exit = exitOf(episode);
   const lostMs = Math.min(episode.atMs, exit?.event?.atMs ?? Infinity);
   // Ignore an earlier exit of the leader: it ended a different term, whose successor is missing from the logs.
-  const ended = exit?.isOfThisTerm === true && isWithoutLeaderSince(episode, lostMs) ? exit.event : undefined;
+  return exit?.isOfThisTerm === true && isWithoutLeaderSince(episode, lostMs) ? exit.event : undefined;
+}
+
+function troublesIn(episode: Episode, eventsOf: (member: Member) => readonly LogEvent[]): Trouble[] {
+  const ended = endOfTerm(episode);
   return episode.cluster.members
     .map((member) => ({
       member,

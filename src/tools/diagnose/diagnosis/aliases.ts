@@ -1,5 +1,5 @@
 import { groupBy } from '../../../shared/basics/groupBy';
-import { FIRST_EPHEMERAL_PORT } from '../logs/dialect';
+import { FIRST_EPHEMERAL_PORT, type Sign } from '../logs/dialect';
 
 /** Matches aliases that identify no member: redacted values and wildcard addresses. */
 const NOT_UNIQUE = /xx|x\.x|\*|<|0\.0\.0\.0|\[::\]|redacted/i;
@@ -7,6 +7,7 @@ export const UUID = /^[\da-f]{8}-[\da-f-]{27}$/;
 const ADDRESS = /^(?:\w+:\/\/|tcp:|ssl:)?(.*?)(?::(\d+))?$/;
 
 const hostOf = (alias: string): string => ADDRESS.exec(alias)?.[1] ?? alias;
+const isIp = (host: string): boolean => /^[\d.]+$|:/.test(host);
 const shortHostOf = (alias: string): string => hostOf(alias).replace(/(?<=^[a-z][^.]*)\..*/i, '');
 
 /** The IDs, names and addresses that refer to the same member. */
@@ -25,7 +26,7 @@ export function kindsOf({ aliases, name }: AliasGroup): string[] {
     const port = ADDRESS.exec(alias)?.[2];
     if (port === undefined) return alias === name ? 'name' : UUID.test(alias) ? 'uuid' : 'id';
     if (Number(port) >= FIRST_EPHEMERAL_PORT && /^(?:tcp|ssl):/.test(alias)) return [];
-    return /^[\d.]+$|:/.test(hostOf(alias)) ? 'ip' : 'host';
+    return isIp(hostOf(alias)) ? 'ip' : 'host';
   });
 }
 
@@ -43,6 +44,25 @@ export class Aliases {
     const same = [...this.#groups.keys()].filter((alias) => shortHostOf(alias) === shortHostOf(name));
     const isOnlyOne = !this.#groups.has(name) && isOneEndpoint([name, ...same]);
     return this.#groups.get(isOnlyOne ? (same[0] ?? name) : name);
+  }
+
+  /**
+   * Finds the server that gossips under `name` from `ip`. Adds no alias, because the agent may be a client on a server's
+   * host, or a server's namesake in another datacenter.
+   */
+  findInGossip({ name, ip, isServer }: Extract<Sign, { type: 'gossip' }>): AliasGroup | undefined {
+    const named = this.#groups.get(name);
+    if (named !== undefined) return named;
+    const isThere = (group: AliasGroup | undefined): group is AliasGroup => {
+      const ips = group?.aliases.map(hostOf).filter(isIp) ?? [];
+      return ips.length > 0 && ips.every((one) => one === ip || one === `[${ip}]`);
+    };
+    const local = this.#groups.get(name.replace(/\.[^.]+$/, ''));
+    if (isThere(local)) return local;
+    // The servers of a test cluster share the loopback address.
+    if (!isServer || /^127\.|^::1$/.test(ip)) return undefined;
+    const [only, other] = [...new Set(this.#groups.values())].filter(isThere);
+    return other === undefined && only?.name === null ? only : undefined;
   }
 
   /** Joins `db1`, `db1.example.net` and `db1.example.net:8201`, unless another domain or port makes them ambiguous. */

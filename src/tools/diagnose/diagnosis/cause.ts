@@ -4,25 +4,25 @@ import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVe
 import { handoverIn, hasTimedOut, mayHideHandover } from './handover';
 import { checked } from './invariants';
 import { exitOf, type Exit } from './leaderExit';
+import { leaveVerdict } from './leave';
 import { mayHaveLog, placeAfter, timeOf } from './member';
 import { isWithoutLeaderSince } from './outage';
 import { lateStepDown, reportedStallVerdict, silentStallVerdict } from './stallVerdicts';
 import { startupVerdict } from './startup';
 import { goneVerdict, handedOverUnseen, stopVerdict } from './stopVerdicts';
-import { ANY_FAULT, ENDED, hostMetricsOf, logOf, PLANNED, unknown, type Verdict } from './verdict';
+import { untimedVerdict } from './untimed';
+import { ANY_CAUSE, ANY_FAULT, ENDED, hostMetricsOf, logOf, PLANNED, unknown, type Verdict } from './verdict';
 
 const NOTABLE_STALL_MS = 500;
-const ANY_CAUSE: readonly Cause[] = [...ANY_FAULT, 'transfer', 'startup'];
 
 /** Determines an election's cause. A rule applies only if log lines exclude other causes; otherwise it is `unknown`. */
 export function verdictOn(episode: Episode): Verdict {
-  if (timeOf(episode.won.first.event) === null) {
-    const explanation = 'These lines have no timestamps, so the causes cannot be determined.';
-    return unknown(ANY_CAUSE, explanation, 'Logs with timestamps would settle this.', []);
-  }
+  if (timeOf(episode.won.first.event) === null) return checked(untimedVerdict(episode), episode);
   const exit = exitOf(episode);
   const verdict =
-    startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
+    startupVerdict(episode) ??
+    leaveVerdict(episode, exit) ??
+    (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
   if (verdict.cause !== 'unknown') return checked(verdict, episode);
   const widest = afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode);
   return checked(widest, episode);

@@ -1,16 +1,37 @@
 import type { Cluster, Episode } from './episode';
 import type { Exit } from './leaderExit';
 import { is, isTimeout, isTransferCandidacy } from './events';
-import { stretchAt, type LogEvent } from './member';
+import { stretchAt, timeOf, type LogEvent } from './member';
 
 export function handoverIn(episode: Episode): LogEvent | undefined {
-  const { leader } = episode.won;
-  const events = episode.campaign(leader);
-  const explicit = events.findLast(is('handedOver'));
+  return handoverAmong(episode.campaign(episode.won.leader));
+}
+
+/** Finds the line of one member's campaign that shows that the leader asked it to take over. */
+export function handoverAmong(campaign: readonly LogEvent[]): LogEvent | undefined {
+  const explicit = campaign.findLast(is('handedOver'));
   if (explicit !== undefined) return explicit;
-  // A hashicorp/raft winner's log shows a leadership transfer only as a candidacy without a preceding timeout.
-  const last = events.findLast((event) => isTimeout(event) || isTransferCandidacy(event));
-  return last !== undefined && !isTimeout(last) && leader.log?.isPartial === false ? last : undefined;
+  // A hashicorp/raft log shows a leadership transfer only as a candidacy without a preceding timeout.
+  const last = campaign.findLast((event) => isTimeout(event) || isTransferCandidacy(event));
+  if (last === undefined || isTimeout(last) || last.member.log?.isPartial !== false) return undefined;
+  if (timeOf(last) !== null) return last;
+  // Without timestamps, only a mark of omission shows that the timeout may be missing.
+  const before = last.member.log.events.findLast(({ line }) => line.line < last.line.line);
+  return (before?.line.excerpt ?? 0) === last.line.excerpt ? last : undefined;
+}
+
+/**
+ * Finds the transfer that a leader began right at `exit`, the end of its term, by the order of its events. An earlier
+ * transfer may have failed.
+ */
+export function handingOverAt(events: readonly LogEvent[], exit: LogEvent): LogEvent | undefined {
+  const { type } = exit.sign;
+  if (type === 'died' || type === 'started' || type === 'quorumLost') return undefined;
+  const place = events.indexOf(exit);
+  const next = type === 'stopping' ? events.slice(place).find((event) => !is('stopping')(event)) : undefined;
+  return [events[place - 1], next].find(
+    (event) => event?.sign.type === 'handingOver' && event.line.excerpt === exit.line.excerpt,
+  );
 }
 
 /** Time before a leader's last act in which it logs a stop signal or a handover that leads to that act. */

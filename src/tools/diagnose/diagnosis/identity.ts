@@ -1,4 +1,5 @@
 import { groupBy } from '../../../shared/basics/groupBy';
+import type { Sign } from '../logs/dialect';
 import { TRAITS } from '../systemTraits';
 import { Aliases, isAnonymous, kindsOf, type AliasGroup } from './aliases';
 import { NEARBY_MS } from './episode';
@@ -54,6 +55,10 @@ export class Identity {
 
   of(alias: string): AliasGroup {
     return this.#aliases.of(alias);
+  }
+
+  inGossip(sign: Extract<Sign, { type: 'gossip' }>): AliasGroup | undefined {
+    return this.#aliases.findInGossip(sign);
   }
 
   /** Whether the last line on a server's role by `ms`, or else the first, gives it no vote. */

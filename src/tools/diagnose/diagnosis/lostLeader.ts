@@ -5,9 +5,10 @@ import { MANUALS } from '../logs/recovery';
 import { byRejections, hasAnswered, isAloneSinceRestart, isRefusalForLeader, REJECTED } from './answers';
 import { awayRemedy, crashRemedy, downRemedy, NO_MAJORITY, preVoteCheck, stallAdvice } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
-import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
+import { HANDOVER_LEAD_MS, handingOverAt, handoverAmong, hasTimedOut } from './handover';
 import { is, isTimeout, namesLostLeader, reportsIn, type EventOf } from './events';
-import { eventsBetween, isCompleteSince, mayHaveLog, type LogEvent } from './member';
+import { leaveBefore, leftInWords } from './leave';
+import { eventsBetween, isCompleteSince, mayHaveLog, timeOf, type LogEvent, type Member } from './member';
 import { lacksMetaLeader, neverLed } from './noMetaLeader';
 import { outageOf, unbrokenMs } from './outage';
 import { isUnloggedUntil, startsAfter } from './presence';
@@ -143,6 +144,10 @@ export function lostQuorum(cluster: Cluster, troubles: readonly Trouble[], until
   };
 }
 
+function stopStep({ name }: Member): string {
+  return `No change is needed if you meant to stop ${name}. Otherwise its service manager's log shows what did.`;
+}
+
 function byExit(cluster: Cluster, trouble: Trouble, exit: LogEvent, untilMs: number): Loss {
   const { member, sign, atMs } = exit;
   const before = eventsBetween(member, atMs - 4 * NEARBY_MS, atMs);
@@ -153,12 +158,13 @@ function byExit(cluster: Cluster, trouble: Trouble, exit: LogEvent, untilMs: num
     wouldDecide,
     reportedBy: member,
   });
-  if (sign.type === 'stopping') {
-    const step = `No change is needed if you meant to stop ${member.name}. Otherwise its service manager's log shows what did.`;
-    return ending('was told to stop', 'a stop signal to the leader', ['shutdown'], step);
-  }
-  if (before.some((event) => is('handingOver')(event) && event.atMs > atMs - NEARBY_MS))
-    return ending('handed over', HANDOVER.what, PLANNED, HANDOVER.wouldDecide);
+  if (sign.type === 'stopping')
+    return ending('was told to stop', 'a stop signal to the leader', ['shutdown'], stopStep(member));
+  const isHandingOver =
+    timeOf(exit) === null
+      ? is('handingOver')(exit) || handingOverAt(trouble.events, exit) !== undefined
+      : before.some((event) => is('handingOver')(event) && event.atMs > atMs - NEARBY_MS);
+  if (isHandingOver) return ending('handed over', HANDOVER.what, PLANNED, HANDOVER.wouldDecide);
   const step = crashRemedy(member.name);
   if (sign.type === 'died') return ending('died', 'the death of the leader', ['crash', 'leader-stall'], step);
   if (sign.type === 'started')
@@ -253,6 +259,18 @@ function cutOff({ timeouts }: Trouble, exit: LogEvent, untilMs: number): Loss {
 function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
   const events = troubles.flatMap((trouble) => trouble.events);
   const leader = events.find(namesLostLeader)?.peer ?? null;
+  const leave = troubles
+    .flatMap(({ timeouts: [first] }) => (first && leader && leaveBefore(cluster, first, leader)) ?? [])
+    .at(0);
+  if (leader !== null && leave !== undefined) {
+    return {
+      summary: `the ${leftInWords(leader)}`,
+      what: 'a planned stop of the leader',
+      candidates: ['shutdown'],
+      wouldDecide: stopStep(leader),
+      evidence: [leave],
+    };
+  }
   const reports = reportsIn(events, leader);
   if (leader !== null && isRefused(reports)) {
     return {
@@ -263,7 +281,7 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
       evidence: [reports[0]],
     };
   }
-  const handover = events.findLast(is('handedOver'));
+  const handover = troubles.flatMap((trouble) => handoverAmong(trouble.events) ?? []).at(-1);
   if (handover !== undefined && troubles.every(({ timeouts }) => timeouts.length <= 1)) {
     const summary = `the leader handed over to ${handover.member.name}`;
     return { ...HANDOVER, summary, evidence: [handover] };

@@ -52,6 +52,10 @@ export function membersIn(streams: readonly LogStream[], nearMs: number): Member
   const lookup: Lookup = {
     all,
     of: (alias) => byGroup.get(identity.of(alias)) ?? add(identity.of(alias), 0),
+    inGossip: (sign) => {
+      const group = identity.inGossip(sign);
+      return (group && byGroup.get(group)) ?? null;
+    },
   };
   for (const [group, own] of logs) {
     const member = lookup.of(group.aliases[0] ?? '');
@@ -82,6 +86,7 @@ function refuseNamesakes({ name }: AliasGroup, parts: readonly Part[]): void {
 interface Lookup {
   readonly all: readonly Member[];
   readonly of: (alias: string) => Member;
+  readonly inGossip: (sign: Extract<Sign, { type: 'gossip' }>) => Member | null;
 }
 
 function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup: Lookup): MemberLog {
@@ -92,6 +97,7 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
   const gaps = gapsIn(parts);
   let read = newReader();
   const events: LogEvent[] = [];
+  const haveLeft = new Set<Member>();
   for (const { kept, message, signs, atMs } of lines) {
     const lastMs = events.at(-1)?.atMs ?? atMs;
     const isAfterGap = gaps.some(({ toMs }) => lastMs < toMs && toMs <= atMs);
@@ -102,6 +108,11 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
       const peer = peerOf(sign, lookup);
       if (sign.type === 'peerLost' && ((sign.isGossip && peer?.node === 0) || peer?.isLearnerAt(atMs)))
         continue;
+      // Of the gossip, only a server's leave and its return matter.
+      if (sign.type === 'gossip') {
+        if (peer === null || !(sign.hasLeft || haveLeft.has(peer))) continue;
+        haveLeft.add(peer);
+      }
       if (sign.type === 'removed' && peer !== null) peer.isRemoved = true;
       events.push({ member, sign, peer, line: kept, atMs });
     }
@@ -136,6 +147,7 @@ function withoutCopies(parts: readonly Part[]): ReadLine[] {
 
 function peerOf(sign: Sign, lookup: Lookup): Member | null {
   if (sign.type === 'fact') return lookup.all[(otherNodeIn(sign.fact) ?? 0) - 1] ?? null;
+  if (sign.type === 'gossip') return lookup.inGossip(sign);
   return 'peer' in sign && sign.peer !== undefined ? lookup.of(sign.peer) : null;
 }
 

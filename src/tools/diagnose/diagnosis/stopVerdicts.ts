@@ -2,7 +2,7 @@ import { SLACK_MS, type Episode } from './episode';
 import { handoverIn } from './handover';
 import type { Exit } from './leaderExit';
 import { is, type EventOf } from './events';
-import { isCompleteSince, type LogEvent, type Member } from './member';
+import { isCompleteSince, timeOf, type LogEvent, type Member } from './member';
 import { ENDED, logOf, PLANNED, unknown, wholeLogOf, type Evidence, type Verdict } from './verdict';
 
 /** Time within which a leader that transfers leadership in order to shut down closes its connections. */
@@ -22,8 +22,7 @@ export function stopVerdict(episode: Episode, exit: Exit): Verdict | null {
 }
 
 function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undefined): Verdict {
-  const { member } = signal;
-  const { name } = member;
+  const { name } = signal.member;
   if (handover === undefined && signal.atMs > (episode.firstTimeout?.atMs ?? episode.atMs) + SLACK_MS) {
     return unknown(
       ['leader-stall', 'shutdown'],
@@ -32,10 +31,20 @@ function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undef
       [signal, episode.firstTimeout],
     );
   }
-  const takeover = handoverIn(episode);
+  return plannedStop(signal, handover, handoverIn(episode), episode.firstTimeout);
+}
+
+/** @param takeover the winner's side of `handover` */
+export function plannedStop(
+  signal: LogEvent,
+  handover: LogEvent | undefined,
+  takeover: LogEvent | undefined,
+  timeout?: LogEvent,
+): Verdict {
+  const { member } = signal;
   const deed = signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop';
-  const explanation = `The leader ${name} was ${deed}${handover === undefined ? '' : ', and transferred leadership first'}.`;
-  const evidence = [signal, handover, takeover ?? episode.firstTimeout];
+  const explanation = `The leader ${member.name} was ${deed}${handover === undefined ? '' : ', and transferred leadership first'}.`;
+  const evidence = [signal, handover, takeover ?? timeout];
   return { cause: 'shutdown', member, explanation, evidence, lostAtMs: (takeover ?? signal).atMs };
 }
 
@@ -55,7 +64,7 @@ export function handedOverUnseen(episode: Episode, evidence: Evidence, wouldDeci
   const lostAtMs = handoverIn(episode)?.atMs ?? episode.atMs;
   const reports =
     leader === null ? [] : episode.reportsOf(leader).filter(({ sign }) => sign.how !== 'silent');
-  const gone = reports.find(({ atMs }) => Math.abs(atMs - episode.atMs) < STOPPING_MS);
+  const gone = reports.find((report) => Math.abs((timeOf(report) ?? Infinity) - episode.atMs) < STOPPING_MS);
   const name = leader === null ? 'The leader' : `The leader ${leader.name}`;
   const rest = gone === undefined ? '' : ', and closed its connections within seconds, as in a shutdown';
   const explanation = `${name} transferred leadership to ${episode.won.leader.name}${rest}.`;

@@ -58,6 +58,7 @@ export function unknown(
 export const ENDED: readonly Cause[] = ['crash', 'shutdown'];
 export const PLANNED: readonly Cause[] = ['shutdown', 'transfer'];
 export const ANY_FAULT: readonly Cause[] = [...ENDED, 'leader-stall', 'follower-stall', 'partition'];
+export const ANY_CAUSE: readonly Cause[] = [...ANY_FAULT, 'transfer', 'startup'];
 
 export const FOLLOWERS_ONLY = ' The leader kept running, so only its followers can have stopped.';
 

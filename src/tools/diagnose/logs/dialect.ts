@@ -27,6 +27,17 @@ export type Sign =
   /** Whether a server votes. A hint is a field that keeps a server's first role after its promotion. */
   | { readonly type: 'role'; readonly alias: string; readonly isLearner: boolean; readonly isHint?: boolean }
   | { readonly type: 'removed'; readonly peer: string }
+  /**
+   * An agent joined the gossip pool, or left it of its own accord. `name` may end in a datacenter or region.
+   * `isServer` is true for a pool without clients.
+   */
+  | {
+      readonly type: 'gossip';
+      readonly hasLeft: boolean;
+      readonly name: string;
+      readonly ip: string;
+      readonly isServer: boolean;
+    }
   /** The log's writer now leads another Raft group in its process, such as a NATS stream. */
   | { readonly type: 'leadsGroup'; readonly group: string }
   | { readonly type: 'started' }

@@ -110,7 +110,7 @@ export const etcd: Dialect = {
     ['k3s', /\b(?:k3s|rke2)\b/],
     [
       'etcd',
-      /"caller": ?"(?:etcdserver|etcdmain|rafthttp|embed|mvcc|wal|v3rpc|traceutil|txn|membership)\/|\| (?:etcd\w+|rafthttp|embed|mvcc|wal)[:/]|\setcdserver\/\w+\.go|\betcd2?(?:\[\d+\])?: |[\s"][0-9a-f]{14,16} (?:became|elected|changed|lost|is starting|stepped down|received Msg\w+|\[(?:log)?term:?) | rafthttp: |slow fdatasync|sync duration of |failed to send out heartbeat|^rafthttp: /,
+      /"caller": ?"(?:etcdserver|etcdmain|rafthttp|embed|mvcc|wal|v3rpc|traceutil|txn|membership)\/|\| (?:etcd\w+|rafthttp|embed|mvcc|wal)[:/]|\setcdserver\/\w+\.go|\betcd2?(?:\[\d+\])?: |(?:^|[\s"])[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting|stepped down|received Msg\w+|\[(?:log)?term:?) | rafthttp: |slow fdatasync|sync duration of |failed to send out heartbeat|^rafthttp: /,
     ],
   ],
   messages: messagesOf(ERRORS, CAMPAIGNS, OTHERS),

@@ -53,6 +53,19 @@ const ERRORS: Rules = {
     line,
   ) => serverCalled(/nomad/.test(line) ? withoutRegion(name) : name, address),
   '(?:adding|removing) server': (_, line) => nomadServer(line),
+  // "EventMemberLeave (forced)" does not match: it removes an agent that has failed.
+  [String.raw`(?:serf: )?EventMember(Leave|Join): (\S+) ([\da-f.:]+)`]: (
+    [change = '', name = '', ip = ''],
+    line,
+  ) => [
+    {
+      type: 'gossip',
+      hasLeft: /leave/i.test(change),
+      name,
+      ip,
+      isServer: /\bserf\.wan\b|\bnomad(?:: serf|")/.test(line),
+    },
+  ],
   'refuting a (?:suspect|dead) message': 'missed',
   [String.raw`suspect (\S+) has failed`]: ([peer = '']) => [
     { type: 'peerLost', peer, how: 'silent', isGossip: true },
@@ -131,7 +144,7 @@ export const hashicorp: Dialect = {
     String.raw`\{(?:"@caller":"[^"]*",)?"@level": ?"\w+", ?"@message": ?"(?:memberlist: )?`,
     // Headers without a timestamp: startup banners and syslog lines.
     String.raw`(?===> (?:Starting|Vault|Consul|Nomad|Caught) |Node (?:name|I[Dd]): |(?<=  )(?:Version|Advertise Addrs): )`,
-    String.raw`${LEVEL}(?=(?:agent|consul|nomad|core|storage|raft)[.:])${MODULES}`,
+    String.raw`${LEVEL}(?=(?:agent|consul|nomad|core|storage|raft|serf)[.:])${MODULES}`,
     // Lines from log collectors that store the level in a separate field.
     String.raw`(?=(?:agent\.server|storage|nomad)\.raft: |(?<=(?:consul|nomad|vault)\[\d+\]: )[a-z][\w.]*: )${MODULES}`,
   ],

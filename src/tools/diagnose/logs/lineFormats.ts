@@ -20,27 +20,34 @@ export interface LogLine {
 const HEADERS = new RegExp(DIALECTS.map(({ headers }) => `(${headers.join('|')})`).join('|'));
 const HEADER_HERE = new RegExp(HEADERS, 'y');
 const HINTS = new RegExp([...new Set(DIALECTS.map(({ hint }) => hint))].join('|'));
+/** The words after a member's ID with which the messages of etcd's Raft library begin. */
+const AFTER_ID = String.raw` (?:became|elected|changed|lost|is starting|stepped down|(?:received|sends) Msg\w+|\[(?:log)?term:?) `;
 /** Matches etcd lines under journald, where versions up to 3.4 omit the time, level and package. */
-const BARE_ETCD =
-  /\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting|\[logterm:) )/;
-const BARE_HINT = /etcd2?[[:]| (?:became|elected|changed|lost|is starting|\[logterm:) /;
+const BARE_ETCD = new RegExp(
+  String.raw`\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16}${AFTER_ID})`,
+);
+const BARE_HINT = new RegExp(`etcd2?[[:]|${AFTER_ID}`);
 /** Patterns for system-specific messages pasted without time and level. Each matches up to the start of the message. */
 const BARE_MESSAGES: readonly (readonly [Dialect, string])[] = [
   [
     etcd,
-    String.raw`(?:[IWEC] \| )?(?:etcdserver|rafthttp|wal): |(?:msg":")?(?=slow fdatasync|sync duration of |(?:leader )?failed to send out heartbeat)`,
+    String.raw`(?:[IWEC] \| )?(?:etcdserver|rafthttp|wal|pkg/osutil): |(?:msg":")?(?=received (?:\w+ )?signal[;,] shutting down|closing etcd server|slow fdatasync|sync duration of |(?:leader )?failed to send out heartbeat)`,
   ],
   [
     hashicorp,
     String.raw`(?:raft: )?(?=[Ff]ailed to contact(?: quorum|: server-id| \S+ in \d)|[Hh]eartbeat timeout .*reached|[Ee]lection timeout reached|[Ff]ailed to (?:heartbeat|[Aa]ppendEntries) to|entering \w+ state: |election won: )`,
   ],
   [
+    hashicorp,
+    String.raw`(?:(?:agent|consul|nomad|core|serf)[\w.]*: )*(?=EventMember(?:Leave|Join): |(?:Adding|Removing) LAN server|(?:adding|removing) server: |server starting leave|Caught:? signal|removed ourself|successfully transferred leadership|stepping down from active operation)`,
+  ],
+  [
     nats,
-    String.raw`(?:\[(?:INF|WRN)\] (?:\S+ - )?)?(?=(?:Self is new )?JetStream cluster |(?:[a-z]id:\d+ - .*)?Readloop processing)`,
+    String.raw`(?:\[(?:INF|WRN|DBG)\] (?:\S+ - )?)?(?:RAFT \[\w+ - _meta_\] |(?=Entering lame duck mode|Trapped "\w+" signal|JetStream initiating meta|(?:Self is new )?JetStream cluster |(?:[a-z]id:\d+ - .*)?Readloop processing))`,
   ],
   [
     ovsdb,
-    String.raw`(?:raft\|[A-Z]+\|)?(?=term \d+: (?:\d+ ms timeout expired|elected leader by)|server \w{4} is leader for term)`,
+    String.raw`(?:(?:raft|fatal_signal)\|[A-Z]+\|)?(?=term \d+: (?:\d+ ms timeout expired|starting election|elected leader by)|received leadership transfer from |[Tt]ransferring leadership to (?:write a snapshot|\w{4} because)|terminating with signal \d|server \w{4} is leader for term)`,
   ],
 ];
 /** Characters allowed before a pasted message: quotation marks, list bullets and timestamps. */

@@ -55,7 +55,7 @@ export const ovsdb: Dialect = {
   marks: [
     [
       'ovsdb',
-      /\b(?:raft|raft_rpc|ovsdb_server)\||\bovsdb-server\b|ms timeout expired, |elected leader by |is leader for term /,
+      /\b(?:raft|raft_rpc|ovsdb_server)\||\bovsdb-server\b|ms timeout expired, |elected leader by |is leader for term |received leadership transfer from |leadership to write a snapshot/,
     ],
   ],
   messages: messagesOf(ERRORS, CAMPAIGNS, OTHERS, startIn),
