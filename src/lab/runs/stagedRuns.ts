@@ -2,13 +2,11 @@ import { join } from 'node:path';
 import { VERSION_COLUMN } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import { tooMany } from '../../shared/basics/limits';
-import { canonical } from '../../shared/basics/same';
 import { withDelayLabels } from '../../shared/delays/distribution';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import { MAX_CELLS } from '../../shared/sweep/values';
 import { SummaryBuilder } from '../trial/summary';
 import { appendTo, isCellId } from './folder';
-import { repeatsAmong } from './repeatedTrials';
 import { RowsOfRun } from './rowsOfRun';
 import { SWEEP_COLUMN, VALUE_COLUMNS, WITHOUT_SETTINGS } from './settingColumns';
 import { RECORDS_HEADER, type TrialRow } from './trialsCsv';
@@ -51,8 +49,7 @@ export class StagedRun {
 }
 
 /**
- * Writes the rows of each run to a file in `folder`, and returns the runs in the order of their first rows. Leaves out
- * a run whose trials the file also has in another run of the same id.
+ * Writes the rows of each run to a file in `folder`, and returns the runs in the order of their first rows.
  *
  * @throws LabError `bad-file`, `io`
  */
@@ -86,20 +83,7 @@ export async function stageRuns(
   if (runs.length === 0) throw new LabError('bad-file', 'The file has a header but no trials.');
   if (runs.length > 1) for (const { rows } of runs) requireRunId(rows.first);
   for (const run of runs) await run.flush();
-  return withoutCopies(runs);
-}
-
-/** Up to 0.8.0, an export of a run together with a copy of its folder had the trials of both. */
-async function withoutCopies(runs: readonly StagedRun[]): Promise<StagedRun[]> {
-  const sources = runs.map((run) => {
-    const { first, fields } = run.rows;
-    const settings = [...fields].flatMap(([name, { text }]) =>
-      name === VERSION_COLUMN ? [] : [[name, text] as const],
-    );
-    return { run, path: run.path, origin: canonical([runKeyOf(first), Object.fromEntries(settings)]) };
-  });
-  const found = await repeatsAmong(sources);
-  return sources.flatMap((source) => (found.get(source)?.isCopy === true ? [] : source.run));
+  return runs;
 }
 
 function requireRunId({ trial, line }: TrialRow): void {

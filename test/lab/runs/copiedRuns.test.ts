@@ -118,14 +118,12 @@ it.each([
   await expectTogether(['a', 'b'], [201, 202, ...downtimesMs]);
 });
 
-it.each([
-  ['once', [201, 202, 203], [[201, 202, 203]]],
-  ['twice if its trials differ', [301], [[201, 202], [301]]],
-])('a run that is in a file twice is imported %s', async (_, second, runs) => {
+it('a file that has a run twice, as 0.8.0 exported it, gives two runs whose trials count once', async () => {
   await store('a', [201, 202]);
-  await store('b', second);
-  const rows = (await csvOf('b')).replace(/^.*\r\n/, '');
-  expect(await importedDowntimes((await csvOf('a')) + rows)).toEqual(runs);
+  const csv = await csvOf('a');
+  const runIds = await imported(csv + csv.replace(/^.*\r\n/, ''));
+  expect(runIds).toHaveLength(2);
+  await expectTogether([...runIds], [201, 202]);
 });
 
 it('a window learns that its export has left out a copy', async () => {
