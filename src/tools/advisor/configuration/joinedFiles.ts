@@ -1,7 +1,8 @@
 import type { SystemId } from '../../../shared/systems';
 import { isLogLine } from '../../../shared/systems/logLines';
 import { withoutComments } from '../../../shared/systems/withoutComments';
-import { boundariesFor, cut, SCRIPT_BOUNDARIES, withCaptions, type Part } from './captions';
+import { boundariesFor, cut, fileHeading, SCRIPT_BOUNDARIES, withCaptions, type Part } from './captions';
+import { joinedFragments } from './fragments';
 import { checkReading, HOST_COST, type Host } from './host';
 import { hostsIn } from './hosts';
 import { asTyped, repaired, unindented } from './pastedText';
@@ -52,13 +53,16 @@ export function hostsInPaste(
   const boundaries = isScript && /(?<!&)& ?$/m.test(text) ? SCRIPT_BOUNDARIES : boundariesFor(whole.names);
   let count = whole.count;
   for (const boundary of boundaries) {
-    const files = filesOf(id, cut(text, boundary), whole);
+    const joined = boundary === fileHeading ? joinedFragments(text) : null;
+    const files = filesOf(id, joined ?? cut(text, boundary), whole);
     const servers = byServer(serverFiles(files, whole));
     count = Math.max(count, servers.length);
     const hosts = hostsOf(servers, files);
     if (hosts !== null && hosts.length >= whole.count) return hosts;
     // A finer boundary would only hide the file whose owner is unknown.
     if (servers.length >= Math.max(2, whole.count)) break;
+    // A finer boundary would part the fragments of the only server.
+    if (joined !== null && whole.count < 2) break;
   }
   if (isScript && !sharesUnitValues(id, listed)) return listed;
   // A single parsed file may list its servers' names apart from the values that they share.

@@ -3,6 +3,7 @@ import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { KeysInText, type Assignment } from '../../../shared/systems/keysInText';
 import { withoutComments } from '../../../shared/systems/withoutComments';
 import { anyHeading, cut, fileHeading } from './captions';
+import { joinedFragments } from './fragments';
 import { checkReading, HOST_COST } from './host';
 import { namesOf } from './mixedSettings';
 import { sectionsIn, sectionsOf } from './sections';
@@ -46,12 +47,12 @@ export function checkListedMembers(id: SystemId, text: string, trees: readonly u
 
 /**
  * Refuses different values of one option in several files, or under headings whose sections differ only in numbers. The
- * files of a `.d` directory override each other.
+ * fragments of one server, and the files of a `.d` directory, override each other.
  */
 export function checkFilesAgree(id: SystemId, text: string): void {
   const sections = cut(text, anyHeading).filter((section) => section.text.trim() !== '');
   const areParallel = new Set(sections.map((section) => section.text.replaceAll(/[\d\s]/g, ''))).size === 1;
-  const files = areParallel ? sections : cut(text, fileHeading);
+  const files = areParallel ? sections : (joinedFragments(text) ?? cut(text, fileHeading));
   checkReading(files.length * HOST_COST);
   const seen = new Map<string, Assignment>();
   for (const file of files.filter(({ label }) => label !== '' && !label.includes('.d/'))) {
