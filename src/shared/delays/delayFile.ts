@@ -23,7 +23,10 @@ export type { DelayFacts, DelayRole };
 
 const ODD_SPACE = /[\u00A0\u2028\u2029]/g;
 
-export interface DelayFile extends Pick<Measured, 'choices' | 'episode' | 'hasSeveralHosts'> {
+export interface DelayFile extends Pick<
+  Measured,
+  'choices' | 'episode' | 'hasSeveralHosts' | 'hasUnlikeRuns'
+> {
   readonly facts: DelayFacts;
   readonly delay: Distribution;
   /** A description of how the file was interpreted, shown to the user. */
@@ -51,7 +54,7 @@ export function readDelayFile(
   )
     checkSize('The file', saved.length, 'colouredDelays');
   const text = saved.replaceAll(COLOR_CODE, '').replaceAll(ODD_SPACE, ' ');
-  const { delay, facts, isRoundTrip, what, notes, choices, episode, hasSeveralHosts } =
+  const { delay, facts, isRoundTrip, what, notes, choices, episode, hasSeveralHosts, hasUnlikeRuns } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
     undivided(readStallLog(text, role) ?? readIopingOutput(text, role), wanted) ??
@@ -65,6 +68,7 @@ export function readDelayFile(
     ...(choices && { choices }),
     ...(episode && { episode }),
     ...(hasSeveralHosts && { hasSeveralHosts }),
+    ...(hasUnlikeRuns && { hasUnlikeRuns }),
   };
 }
 

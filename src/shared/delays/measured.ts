@@ -47,6 +47,8 @@ export interface Measured {
   /** Set for ping output with slow or lost pings in a row. */
   readonly episode?: Episode | undefined;
   readonly hasSeveralHosts?: true;
+  /** Set if only the worst runs of ping gave the loss or the round trips. */
+  readonly hasUnlikeRuns?: true;
   /** Set if the file has parts that clearly differ. The first is the one that was used. */
   readonly choices?: readonly FileChoice[];
 }

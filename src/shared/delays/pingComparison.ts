@@ -1,16 +1,20 @@
 import { LabError } from '../basics/errors';
-import { duration, percent } from '../basics/format';
+import { percent } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
 import { ChoiceNeeded, type Measured } from './measured';
 import type { PingSeries } from './pingEpisode';
 import { totalOf, type PingLoss } from './pingLoss';
-import { figuresOf, shareOf, worstHost } from './pingRanking';
+import { figuresOf, shareOf, timesInWords, worstHost } from './pingRanking';
 
 /** This file decides which pings count if one file has pings to several hosts. */
 
-export interface Answers {
+export interface RunAnswers {
   readonly valuesMs: readonly number[];
   readonly loss: PingLoss | null;
+}
+
+export interface Answers extends RunAnswers {
+  readonly runs: readonly RunAnswers[];
   readonly series: readonly PingSeries[];
 }
 
@@ -18,7 +22,7 @@ export interface HostAnswers extends Answers {
   readonly host: string;
 }
 
-export interface UsedAnswers extends Answers, Pick<Measured, 'choices'> {
+export interface UsedAnswers extends Answers, Pick<Measured, 'choices' | 'hasUnlikeRuns'> {
   /** The host that answered, or the number of hosts in words. Undefined if the file has only one. */
   readonly from?: string;
   readonly remarks?: readonly string[];
@@ -76,7 +80,7 @@ function slowestFirst(hosts: readonly HostAnswers[]) {
     .map((one) => {
       const { host, valuesMs, loss } = one;
       const figures = figuresOf(valuesMs, { count: loss?.lost ?? 0, of: loss?.sent ?? valuesMs.length });
-      const words = `${host}: median ${duration(figures.medianMs)}, p99 ${duration(figures.p99Ms)}, ${percent(shareOf(figures.lost))} lost`;
+      const words = `${host}: ${timesInWords(figures)}, ${percent(shareOf(figures.lost))} lost`;
       return { ...one, ...figures, words };
     })
     .sort((a, b) => b.medianMs - a.medianMs);

@@ -1,4 +1,11 @@
-import { ERROR_REPLY, isUnanswered, numberedSeriesIn, SEQUENCE, type PingLine } from './pingSeries';
+import {
+  ERROR_REPLY,
+  isUnanswered,
+  numberedSeriesIn,
+  SEQUENCE,
+  type NumberedSeries,
+  type PingLine,
+} from './pingSeries';
 
 export interface PingLoss {
   readonly sent: number;
@@ -54,11 +61,13 @@ function summaryIn(text: string, run: readonly PingLine[]): PingLoss | null {
   return { sent, lost: Math.min(sent, Math.max(0, sent - received) + errors), isFromSummary: true };
 }
 
+export function lossInSeries({ first, last, answered }: NumberedSeries): PingLoss {
+  const sent = last - first + 1;
+  return { sent, lost: sent - answered.size, isFromSummary: false };
+}
+
 function countedIn(run: readonly PingLine[]): PingLoss | null {
-  const numbered = numberedSeriesIn(run).map(({ first, last, answered }) => {
-    const sent = last - first + 1;
-    return { sent, lost: sent - answered.size, isFromSummary: false };
-  });
+  const numbered = numberedSeriesIn(run).map(lossInSeries);
   if (numbered.length > 0) return totalOf(numbered);
   const lost = run.filter(isUnanswered).length;
   const answered = run.filter(({ ms }) => ms !== null).length;

@@ -3,13 +3,15 @@ import { LabError } from '../basics/errors';
 import { percent, plural } from '../basics/format';
 import { withDecimalPoint } from '../basics/numberFormat';
 import { durationMs } from '../basics/quantity';
+import { MAX_LOSS } from '../predict/advice';
 import { listed, type DelayRole, type Measured } from './measured';
-import { answersToUse, linesOfHost, type Answers, type UsedAnswers } from './pingComparison';
+import { answersToUse, linesOfHost, type Answers, type RunAnswers, type UsedAnswers } from './pingComparison';
 import { longestEpisode } from './pingEpisode';
 import { linesByHost } from './pingHosts';
 import { inEnglish } from './pingLanguages';
-import { lossInPing, runsIn, type PingLoss, type PingRun } from './pingLoss';
-import { seriesIn, USUAL_INTERVAL } from './pingSeries';
+import { lossInPing, lossInSeries, runsIn, type PingLoss, type PingRun } from './pingLoss';
+import { withWorstRuns } from './pingRuns';
+import { numberedSeriesIn, seriesIn, USUAL_INTERVAL } from './pingSeries';
 
 /**
  * Captures the time and unit of one ping reply. Supported forms:
@@ -61,22 +63,38 @@ export function readPingOutput(text: string, role: DelayRole, wanted?: string): 
   if (pooled.valuesMs.length === 0 && !hasSummary()) return null;
   if (role !== 'latency')
     throw new LabError('bad-file', `This is ping output, which measures a network. ${INSTEAD_OF_PING[role]}`);
-  const { valuesMs, loss, series, from, remarks = [], choices } = answersOfHosts(pooled, runs, wanted);
+  const {
+    valuesMs,
+    loss,
+    series,
+    from,
+    remarks = [],
+    choices,
+    hasUnlikeRuns,
+  } = answersOfHosts(pooled, runs, wanted);
   if (valuesMs.length === 0) throw noAnswers(loss);
   const { delay, facts, notes } = listed(valuesMs);
   const duplicates = all.length - lines.length;
   const episode = longestEpisode(series);
+  // The advisor refuses a higher loss, and a single bad run is no reason to refuse a file.
+  const isCapped =
+    hasUnlikeRuns &&
+    loss !== null &&
+    oneWayLoss(loss) > MAX_LOSS &&
+    oneWayLoss(pooled.loss ?? loss) <= MAX_LOSS;
   return {
     ...(episode && { episode }),
     ...(choices && { choices }),
     ...(from !== undefined && { hasSeveralHosts: true }),
+    ...(hasUnlikeRuns && { hasUnlikeRuns }),
     delay,
-    facts: { ...facts, ...(loss !== null && { loss: oneWayLoss(loss) }) },
+    facts: { ...facts, ...(loss !== null && { loss: isCapped ? MAX_LOSS : oneWayLoss(loss) }) },
     isRoundTrip: true,
     what: `${plural(valuesMs.length, 'ping response')}${from === undefined ? '' : ` from ${from}`}`,
     notes: [
       ...notes,
       ...(loss !== null && loss.lost > 0 ? [lossInWords(loss)] : []),
+      ...(isCapped ? [`capped at the limit of ${percent(MAX_LOSS)}`] : []),
       ...(duplicates > 0 ? [`${plural(duplicates, 'duplicate')} skipped`] : []),
       ...(episode && series.some(({ isTotalIgnored }) => isTotalIgnored)
         ? [
@@ -92,12 +110,13 @@ function answersOfHosts(pooled: Answers, runs: readonly PingRun[], wanted?: stri
   const hosts = linesByHost(runs);
   const answersIn = (lines: readonly string[]) => answersInRows(lines) ?? answersInRuns(timedRuns(lines));
   const own = wanted === undefined ? null : { from: wanted, lines: linesOfHost(wanted, hosts) };
-  if (hosts.size < 2) return pooled;
-  if (own !== null) return { ...answersIn(own.lines), from: own.from };
-  return answersToUse(
-    pooled,
-    Array.from(hosts, ([host, lines]) => ({ host, ...answersIn(lines) })),
-  );
+  if (hosts.size < 2) return withWorstRuns(pooled, [pooled]);
+  if (own !== null) {
+    const answers = answersIn(own.lines);
+    return withWorstRuns({ ...answers, from: own.from }, [answers]);
+  }
+  const found = Array.from(hosts, ([host, lines]) => ({ host, ...answersIn(lines) }));
+  return withWorstRuns(answersToUse(pooled, found), found);
 }
 
 /** Parses the per-host rows of `fping -C`, or returns null. Without -q, the same replies also appear one per line. */
@@ -112,16 +131,22 @@ function answersInRows(lines: readonly string[]): Answers | null {
     if (total > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
     return row.every((cell) => /^(?:\d+(?:\.\d+)?|-)$/.test(cell)) && row.length > 0 ? [row] : [];
   });
-  const cells = rows.flat();
-  const valuesMs = cells.filter((cell) => cell !== '-').map(Number);
-  const loss = { sent: cells.length, lost: cells.length - valuesMs.length, isFromSummary: true };
+  const { valuesMs, loss } = answersInCells(rows.flat());
   // Dashes alone are a host that never answered, unless they are part of some other text.
   if (valuesMs.length === 0 && rows.length < lines.filter((line) => line.trim() !== '').length) return null;
   const series = rows.map((row) => ({
     ...USUAL_INTERVAL,
     replies: row.flatMap((cell, number) => (cell === '-' ? [] : { number, ms: Number(cell) })),
   }));
-  return { valuesMs, loss, series };
+  return { valuesMs, loss, series, runs: rows.map(answersInCells) };
+}
+
+function answersInCells(cells: readonly string[]): RunAnswers {
+  const valuesMs = cells.filter((cell) => cell !== '-').map(Number);
+  return {
+    valuesMs,
+    loss: { sent: cells.length, lost: cells.length - valuesMs.length, isFromSummary: true },
+  };
 }
 
 function timedRuns(lines: readonly string[]): PingRun[] {
@@ -139,7 +164,17 @@ function answersInRuns(runs: readonly PingRun[]): Answers {
     valuesMs,
     loss: lossInPing(runs),
     series: valuesMs.length > 0 ? seriesIn(runs.map((run) => run.lines)) : [],
+    runs: runs.flatMap(answersOfEach).filter((run) => run.valuesMs.length > 0 || run.loss !== null),
   };
+}
+
+/** Where headers and summaries were cut out, another run begins when the sequence numbers start again. */
+function answersOfEach(run: PingRun): RunAnswers[] {
+  const timesIn = (lines: PingRun['lines']): number[] => lines.flatMap(({ ms }) => ms ?? []);
+  const numbered = run.summary === null ? numberedSeriesIn(run.lines) : [];
+  return numbered.length === 0
+    ? [{ valuesMs: timesIn(run.lines), loss: lossInPing([run]) }]
+    : numbered.map((one) => ({ valuesMs: timesIn([...one.answered.values()]), loss: lossInSeries(one) }));
 }
 
 /** Converts round-trip loss to one-way loss: a ping succeeds only if both of its packets arrive. */

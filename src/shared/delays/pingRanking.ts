@@ -1,8 +1,9 @@
+import { duration } from '../basics/format';
 import { firstIndex } from './histogram';
 
-/** This file compares pinged hosts in three respects: the median round trip, the share of slow replies, and loss. */
+/** This file compares pinged hosts, or runs, in three respects: the median round trip, the share of slow replies, and loss. */
 
-interface Frequency {
+export interface Frequency {
   readonly count: number;
   readonly of: number;
 }
@@ -66,6 +67,20 @@ export function isFarther(medianMs: number, otherMs: number): boolean {
   return medianMs >= beyond(otherMs, INDISPENSABLE.medianMs);
 }
 
+/** Whether `a` is worse than `b` in some respect, by too much for the two to be pooled. */
+export function isWorse(a: HostFigures, b: HostFigures): boolean {
+  return isWorseInAny(a, b, UNLIKE);
+}
+
+/** Returns the round trips beyond which another host's median, or a reply of that host, counts as slower. */
+export function slowThresholdsMs({ medianMs, p99Ms }: HostFigures): number[] {
+  return [beyond(medianMs, UNLIKE.medianMs), beyond(medianMs, UNLIKE.slowMs), beyond(p99Ms, UNLIKE.slowMs)];
+}
+
+export function timesInWords({ medianMs, p99Ms }: HostFigures): string {
+  return `median ${duration(medianMs)}, p99 ${duration(p99Ms)}`;
+}
+
 function beyond(ms: number, marginMs: number): number {
   return Math.max(LEAST_RATIO * ms, ms + marginMs);
 }
@@ -80,13 +95,13 @@ function isWorseInAny(a: HostFigures, b: HostFigures, { medianMs, slowMs, errors
   );
 }
 
-function slowerThan(ms: number, { sortedMs }: HostFigures): Frequency {
+export function slowerThan(ms: number, { sortedMs }: HostFigures): Frequency {
   const first = firstIndex(sortedMs.length, (at) => (sortedMs[at] ?? 0) > ms);
   return { count: sortedMs.length - first, of: sortedMs.length };
 }
 
 /** A two-proportion z-test, which also requires a difference of some size. */
-function isMoreFrequent(a: Frequency, b: Frequency, errors: number): boolean {
+export function isMoreFrequent(a: Frequency, b: Frequency, errors: number): boolean {
   const pooled = (a.count + b.count) / (a.of + b.of);
   const noise = errors * Math.sqrt(pooled * (1 - pooled) * (1 / a.of + 1 / b.of));
   return shareOf(a) >= Math.max(LEAST_RATIO * shareOf(b), shareOf(b) + Math.max(noise, LEAST_SHARE_APART));

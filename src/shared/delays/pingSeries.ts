@@ -31,7 +31,7 @@ export function isUnanswered({ text }: PingLine): boolean {
   return TIMEOUT.test(text) || ERROR_REPLY.test(text);
 }
 
-interface NumberedSeries {
+export interface NumberedSeries {
   first: number;
   last: number;
   readonly answered: Map<number, PingLine>;

@@ -84,3 +84,10 @@ it('the loss on Live follows the chosen host and the file until the user types o
   await type(latency, '15');
   expect(loss()).toBe(0);
 });
+
+it('a latency field names the run of ping that it took', async () => {
+  const open = await start();
+  await settle();
+  give(open.field('Latency, one way'), pings('peer', steady(20)) + pings('peer', steady(90)));
+  await expect.poll(() => open.text()).toContain('the slowest, run 2 of 2');
+});

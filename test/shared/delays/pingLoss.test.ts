@@ -35,7 +35,13 @@ it.each<[string, string, number, number, number]>([
   ],
   ['errors from a router', `${answers([1])}From 10.0.0.1 icmp_seq=2 Destination Host Unreachable`, 1, 1, 2],
   ['duplicates', `${answers([1, 3])}${answers([3]).replace('ms', 'ms (DUP!)')}`, 2, 1, 3],
-  ['two runs', `${PING}PING b (192.0.2.12)\n${answers([1, 2, 4], '192.0.2.12')}`, 17, 7, 24],
+  [
+    'two runs',
+    `${PING.replaceAll(/time=[\d.]+/g, 'time=1.5')}PING b (192.0.2.12)\n${answers([1, 2, 4], '192.0.2.12')}`,
+    17,
+    7,
+    24,
+  ],
   [
     'two hosts at once',
     answers([1], 'a') + answers([1], 'b') + answers([3], 'a') + answers([2, 3], 'b'),

@@ -97,7 +97,7 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
   const how = unused === null ? file.readAs : `${file.readAs} ${unused}`;
   model.value = file.delay;
   void nextTick(() => (readAs.value = how));
-  if (file.hasSeveralHosts)
+  if (file.hasSeveralHosts ?? file.hasUnlikeRuns)
     toasts.problem(how, parts && { label: 'Choose host', run: () => (asking.value = parts) });
   else if (unused !== null) toasts.problem(unused);
 }

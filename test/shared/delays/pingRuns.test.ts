@@ -1,0 +1,104 @@
+import { describe, expect, it } from 'vitest';
+import { seededRandom } from '../../../src/node/random';
+import { readDelayFile } from '../../../src/shared/delays/delayFile';
+import { delayQuantile, medianOf } from '../../../src/shared/delays/delayTail';
+import { pings } from './pings';
+
+type Times = (number | null)[];
+const [HOST, OTHER] = ['192.0.2.1', '192.0.2.2'];
+const read = (text: string, host?: string) => readDelayFile(text, 'latency', host, true);
+const runs = (all: Times[], host = HOST) => all.map((times) => pings(host, times)).join('');
+/** A run of 100 pings, of which every `nth` takes `odd` instead. */
+const run = (ms: number, nth = Infinity, odd: number | null = null): Times =>
+  Array.from({ length: 100 }, (_, at) => (at % nth === 1 && nth < Infinity ? odd : ms));
+const oneWay = (lost: number) => 1 - Math.sqrt(1 - lost);
+const [GOOD, LOSSY] = [run(20), run(20, 5)];
+
+describe('unlike runs of ping to one host', () => {
+  const windows = (times: Times) =>
+    [
+      `Pinging ${HOST} with 32 bytes of data:`,
+      ...times.map((ms) =>
+        ms === null ? 'Request timed out.' : `Reply from ${HOST}: bytes=32 time=${ms}ms TTL=57`,
+      ),
+      `    Packets: Sent = 100, Received = ${times.filter(Boolean).length}, Lost = 0 (0% loss),\n`,
+    ].join('\r\n');
+
+  it.each<[string, (times: Times) => string]>([
+    ['Linux', (times) => pings(HOST, times)],
+    [
+      'replies alone',
+      (times) =>
+        `${pings(HOST, times)
+          .match(/^64 bytes.*/gm)!
+          .join('\n')}\n`,
+    ],
+    ['Windows', windows],
+    ['fping -C', (times) => `${HOST} : ${times.map((ms) => ms ?? '-').join(' ')}\n`],
+  ])('have the loss of the worst, which is named: %s', (_, form) => {
+    const file = read([GOOD, GOOD, GOOD, LOSSY, GOOD, GOOD].map(form).join(''));
+    expect(file.facts).toEqual({ count: 580, loss: oneWay(0.2) });
+    expect(file.readAs).toMatch(/20 of 100 lost.*run 4 of 6 \(the others lost 0%\)/);
+  });
+
+  it('pool the bad runs that are alike, without those in between', () => {
+    const mild = Array.from({ length: 4 }, () => run(20, 25));
+    const file = read(runs([LOSSY, GOOD, LOSSY, ...mild, GOOD, LOSSY, GOOD]));
+    expect(file.facts.loss).toBe(oneWay(0.2));
+    expect(file.readAs).toContain('runs 1, 3 and 9 of 10');
+  });
+
+  it.each<[string, Times[], string]>([
+    ['one is slower', [GOOD, run(90), GOOD], 'run 2 of 3 (median 90'],
+    ['one is faster', [run(90), GOOD, run(90)], 'runs 1 and 3 of 3 (median 90'],
+    ['one has spikes', [GOOD, GOOD, run(20, 10, 400)], 'run 3 of 3 (median 20 ms, p99 400 ms)'],
+  ])('have the round trips of the slowest if %s', (_, all, words) => {
+    const file = read(runs(all));
+    expect(file.delay).toEqual(read(runs(all.filter((times) => times !== GOOD))).delay);
+    expect(file.readAs).toContain(words);
+  });
+
+  it('need no choice if each is the worst in another respect', () => {
+    const { delay, facts } = read(runs([run(90), LOSSY, GOOD, run(20, 10, 400), GOOD]));
+    expect([medianOf(delay), delayQuantile(0.95, delay), facts.loss]).toEqual([90, 400, oneWay(0.2)]);
+  });
+
+  it('count among several hosts, and for the chosen one', () => {
+    const text = runs([GOOD, GOOD, LOSSY]) + runs([LOSSY, GOOD, GOOD], OTHER);
+    expect(read(text).readAs).toMatch(`run 3 of 3 to ${HOST}`);
+    expect([read(text), read(text, OTHER)].map(({ facts }) => facts.loss)).toEqual([
+      oneWay(0.2),
+      oneWay(0.2),
+    ]);
+  });
+
+  it('do not put a file beyond the loss that the advisor accepts', () => {
+    const file = read(runs([GOOD, run(20).fill(null, 10), GOOD]));
+    expect(file.facts.loss).toBe(0.5);
+    expect(file.readAs).toMatch(/90 of 100 lost.*capped/);
+  });
+
+  it('name a run without a response, which counts only in the total', () => {
+    const file = read(runs([GOOD, run(20).fill(null), GOOD, GOOD]));
+    expect(file.facts.loss).toBe(oneWay(0.25));
+    expect(file.readAs).toContain('no response in run 2 of 4');
+  });
+});
+
+it('runs that differ only by chance are pooled', () => {
+  const random = seededRandom(1);
+  const pick = <T>(...among: T[]): T => among[Math.floor(random() * among.length)]!;
+  const files = Array.from({ length: Number(process.env['RAFT_LAB_SEEDS'] ?? 200) }, () => {
+    const [loss, baseMs, tailMs, spikes] = [
+      pick(0, 0.01, 0.05, 0.3),
+      pick(0.3, 20),
+      pick(1, 30),
+      pick(0, 0.03),
+    ];
+    const length = pick(4, 20, 100);
+    const ms = () => baseMs - tailMs * Math.log(1 - random()) + (random() < spikes ? 300 : 0);
+    const times = () => Array.from({ length }, () => (random() < loss ? null : Number(ms().toFixed(2))));
+    return read(runs(Array.from({ length: pick(2, 3, 6, 24) }, times)));
+  });
+  expect(files.filter(({ hasUnlikeRuns }) => hasUnlikeRuns).length / files.length).toBeLessThan(0.01);
+});
