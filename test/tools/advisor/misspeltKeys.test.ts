@@ -39,3 +39,14 @@ it.each<[SystemId, string]>([
 ])('another key of %s is no misspelling: %j', (id, text) => {
   expect(complaintAbout(id, text)).toBeUndefined();
 });
+
+it.each<[SystemId, string, string]>([
+  ['etcd', 'election-timeout: 4000', 'election-timout: 4000'],
+  ['consul', 'raft_multiplier = 10', 'raft_multipler = 10'],
+])('a misspelt key of %s is named although another server has its value', (id, right, wrong) => {
+  const read = readConfiguration(id, `# host 1\n${right}\n# host 2\n${wrong}`);
+  expect(read).toMatchObject({
+    unused: expect.stringContaining(wrong.replace(/:? =? ?/, '=')),
+    isDefaultInDoubt: true,
+  });
+});

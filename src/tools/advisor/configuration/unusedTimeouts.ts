@@ -30,8 +30,10 @@ export function unusedTimeouts(
   for (const key of new Set(servers.flatMap(({ values }) => [...values.keys()]))) {
     const used = new Set(servers.map(({ values }) => values.get(key)));
     const hasDefault = used.has(null);
-    for (const { value, words } of [...given.assignmentsOf(key, hasDefault), ...given.misspellingsOf(key)]) {
-      if (used.has(value)) continue;
+    const dropped = given.assignmentsOf(key, hasDefault).filter(({ value }) => !used.has(value));
+    // A misspelt key sets nothing, so one server may lack the value that another has.
+    const misspelt = given.misspellingsOf(key).filter(({ value }) => used.size > 1 || !used.has(value));
+    for (const { value, words } of [...dropped, ...misspelt]) {
       unused.set(`${key} ${value}`, words);
       if (hasDefault) replaced.add(key);
     }
