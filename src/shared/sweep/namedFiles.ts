@@ -1,3 +1,4 @@
+import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 import { ownValue } from '../basics/ownValue';
 import { formatDistribution, type Distribution } from '../delays/distribution';
@@ -33,6 +34,20 @@ const IN_PLACES = new RegExp(
 );
 /** Matches a mistyped list of samples or a sweep's range, neither of which is a path. */
 const NO_PATH = /^(?:[\d\s./-]*$|(?=.*\.\.).*empirical:)/;
+/** Matches a file where a delay belongs: a path with its root, or a name with an extension. */
+const BARE_FILE = /^(?:[.~]{0,2}|[a-z]:)[/\\]|^(?!.*empirical:).*[^.]\.[a-z][a-z\d]{2,9}(?:#.+)?$/i;
+/** Captures the round trip of each pair of sites. */
+const OF_PAIR = new RegExp(String.raw`(?<==) ?(.+?)(?=[,@]${PAIR_START}|$)`, 'g');
+
+/** Returns the refusal of a file that was given as a delay. */
+export function missingPrefix(path: string): string {
+  return `"${path}" is not a delay. To read delays from a file, write empirical:FILE, as in empirical:${path}`;
+}
+
+/** Whether a text that was given as a delay is rather the name of a file. */
+export function isBareFile(text: string): boolean {
+  return BARE_FILE.test(text) && !SETTINGS.latency.accepts(text);
+}
 
 /** Reads the files that a field names, in its text or at any depth of its parsed YAML. */
 export function withFilesRead(value: unknown, read: ReadDelays, field = ''): unknown {
@@ -62,6 +77,10 @@ export function valuesWithFilesRead(list: string, read: ReadDelays, parameter: s
 export function textWithFilesRead(text: string, read: ReadDelays, field: string): string {
   const use = ownValue(USES, field);
   if (use === undefined) return text;
+  const bare = (field === 'places' ? (text.match(OF_PAIR) ?? []) : [text])
+    .map((one) => one.trim())
+    .find(isBareFile);
+  if (bare !== undefined) throw new LabError('bad-argument', missingPrefix(bare));
   return text.replaceAll(field === 'places' ? IN_PLACES : WHOLE, (delay, file: string) =>
     NO_PATH.test(file) || SETTINGS.latency.accepts(delay)
       ? delay

@@ -10,7 +10,7 @@ import {
 } from '../../shared/delays/delayFile';
 import { formatDistribution, parseDistribution, type Distribution } from '../../shared/delays/distribution';
 import type { NamedFile } from '../../shared/delays/linkFiles';
-import type { DelayUse, ReadDelays } from '../../shared/sweep/namedFiles';
+import { isBareFile, missingPrefix, type DelayUse, type ReadDelays } from '../../shared/sweep/namedFiles';
 import { flag, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
 import { readFlagFile } from './flagFile';
@@ -79,7 +79,8 @@ function delayIn(text: string, name: string, role: DelayRole): GivenDelay | (Giv
   } catch (error) {
     const path = FROM_FILE.exec(text)?.groups?.['path'];
     if (path !== undefined) return delayFromFile(path, role);
-    throw new LabError('bad-argument', `${name}: ${messageOf(error)}`, { cause: error });
+    const problem = isBareFile(text) || existsSync(text) ? missingPrefix(text) : messageOf(error);
+    throw new LabError('bad-argument', `${name}: ${problem}`, { cause: error });
   }
 }
 

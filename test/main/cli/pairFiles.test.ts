@@ -68,7 +68,7 @@ describe('a file per pair of sites', () => {
 
   it.each([
     ['a+b@a:b=empirical:missing.txt', 'There is no file missing.txt.'],
-    ['a+b@a:b=near.txt', 'write each pair as a:b=MS or a:b=empirical:FILE'],
+    ['a+b@a:b=near.txt', 'write empirical:FILE, as in empirical:near.txt'],
   ])('is refused in %s', async (places, message) => {
     expect(await raftLab('predict --places', places)).toMatchObject({
       code: 2,

@@ -1,7 +1,26 @@
 import { existsSync, statSync } from 'node:fs';
 import { readTextFile } from '../../../lab/basics/inputFile';
+import { SYSTEMS } from '../../../shared/systems';
 
-/** Returns the configuration text of `--present`, whose value is either a file path or the text itself. */
+/** Matches what no path has, and most configurations do: an assignment, a flag, a comment or a second line. */
+const OF_TEXT = /[=#{\n]|(?<!^[a-z]):|(?:^| )-|\S \d+(?:ms|s)?(?: |$)/i;
+/** Matches a path with its root, or a name with an extension. */
+const PATH = /^(?:[.~]{0,2}|[a-z]:)[/\\]\S*$|\.[a-z][a-z\d]{1,9}$/i;
+
+/**
+ * Returns the configuration text of `--present`, whose value is either a file path or the text itself.
+ *
+ * @throws LabError `bad-file` for a path that leads to no readable file
+ */
 export function configurationIn(given: string): string {
-  return existsSync(given) && !statSync(given).isDirectory() ? readTextFile(given, 'configuration') : given;
+  const isFile = existsSync(given) && !statSync(given).isDirectory();
+  return isFile || isMeantAsPath(given) ? readTextFile(given, 'configuration') : given;
+}
+
+/** A path may name its system, as `/etc/rancher/k3s/config.yaml` does, and would then pass as a text without options. */
+function isMeantAsPath(given: string): boolean {
+  if (OF_TEXT.test(given)) return false;
+  const isNoConfiguration = (): boolean =>
+    Object.values(SYSTEMS).every((one) => 'problem' in one.read(given));
+  return PATH.test(given) || (/^\S+$/.test(given) && isNoConfiguration());
 }

@@ -4,7 +4,14 @@ import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
 import { withJitter } from '../../../shared/delays/jitter';
 import type { LinkedServers } from '../../../shared/delays/places';
 import { ASSUMED_ROUND_TRIP_MS, oneWay, type DelayInput } from '../../../shared/predict/adviceInputs';
-import { describeDefault, grouped, milliseconds, type Values } from '../../../terminal/commandLine/flag';
+import { isBareFile } from '../../../shared/sweep/namedFiles';
+import {
+  describeDefault,
+  grouped,
+  milliseconds,
+  type Flag,
+  type Values,
+} from '../../../terminal/commandLine/flag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { JITTER_FLAG, requireJitterFits } from '../../../terminal/flags/jitter';
 import { PLACES_FLAG } from '../../../terminal/flags/places';
@@ -12,17 +19,29 @@ import { note } from '../../../terminal/io/output';
 
 const DELAYS = { min: 0, max: LONGEST_DELAY_MS };
 
+function roundTripFlag(about: string): Flag<number | undefined> {
+  const plain = milliseconds(DELAYS, about);
+  const read: typeof plain.read = (texts, name) => {
+    const path = texts.map((text) => text.replace(/^empirical:/, '')).find(isBareFile);
+    if (path === undefined) return plain.read(texts, name);
+    throw new LabError(
+      'bad-argument',
+      `${name} takes a number of milliseconds. For a file, write --latency empirical:${path}`,
+    );
+  };
+  return { ...plain, read };
+}
+
 /** The flags of `advise` that set the delay of the links. */
 export const LINK_FLAGS = grouped('Network', {
   places: PLACES_FLAG,
   roundTrip: describeDefault(
     String(ASSUMED_ROUND_TRIP_MS),
-    milliseconds(DELAYS, 'Median round trip between servers (with --places, within a site), ms'),
+    roundTripFlag('Median round trip between servers (with --places, within a site), ms'),
   ),
   roundTripP99: describeDefault(
     'twice the median',
-    milliseconds(
-      DELAYS,
+    roundTripFlag(
       '99th percentile of the round trip, ms. Links between sites get the same excess over their median',
     ),
   ),
