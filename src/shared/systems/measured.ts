@@ -1,7 +1,12 @@
 import { SYSTEMS } from '.';
 import { LabError } from '../basics/errors';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
-import { DEFAULT_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
+import {
+  DEFAULT_SETTINGS,
+  MAX_TIMEOUT_MS,
+  type ClusterSettings,
+  type CommonSettings,
+} from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { configuredTimeoutMs, waitQuantile, type ElectionRules } from './elections';
 import { ETCD_IN_LAB } from './etcd';
@@ -9,6 +14,7 @@ import type { LabProfile } from './labProfile';
 import { NATS_IN_LAB } from './nats';
 import { OVSDB_IN_LAB } from './ovsdb';
 import type { Problem, SystemSetting } from './system';
+import { whyNotRunnable } from './timingLimits';
 
 /** The profile of each third-party system that the lab can run. */
 
@@ -47,7 +53,18 @@ export function systemSetting(system: MeasuredSystem, settings: ClusterSettings)
   if (!taken.every((key) => Number.isInteger(settings[key]))) {
     return { problem: `${known.name} accepts only whole milliseconds.` };
   }
-  return known.read(text(settings));
+  const setting = known.read(text(settings));
+  if ('problem' in setting) return setting;
+  const whyNot = whyNotRunnable(setting.timing);
+  if (whyNot === null) return setting;
+  return {
+    problem: `${whyNot} For ${known.name}, that is an election timeout of at most ${longestRunnableMs(setting.elections)} ms. The advisor takes longer ones: raft-lab advise --for ${system} --present FILE.`,
+  };
+}
+
+/** A follower that counts ticks waits up to twice its timeout. One with a timer adds a range of a fixed width. */
+function longestRunnableMs({ follower }: ElectionRules): number {
+  return follower.kind === 'timer' ? MAX_TIMEOUT_MS - (follower.maxMs - follower.minMs) : MAX_TIMEOUT_MS / 2;
 }
 
 /**

@@ -1,9 +1,10 @@
-import { MAX_TIMEOUT_MS, timingSchema, type Timing } from '../cluster/settings';
+import type { Timing } from '../cluster/settings';
 import { nearestTiming, type ElectionRules } from './elections';
 import type { Guideline } from './guideline';
 import { KeysInText, type KeySyntax, type NumberAt } from './keysInText';
 import { originOf, unknownNames } from './origin';
 import { hasOtherKeyOf, isOtherObject } from './otherKeys';
+import { whyNotModelled } from './timingLimits';
 
 /** Model of a third-party Raft system: its election timing options, and the election behaviour that they produce. */
 export interface RaftSystem {
@@ -80,7 +81,7 @@ export interface SystemSetting {
   /** The setting in the system's own configuration syntax, ready to paste. */
   readonly text: string;
   readonly elections: ElectionRules;
-  /** The closest equivalent timing for the built-in nodes. */
+  /** The closest equivalent timing for the built-in nodes. It can be too long for them: see `whyNotRunnable`. */
   readonly timing: Timing;
 }
 
@@ -283,8 +284,6 @@ function configurationOf<Keys>(
   );
   const reliance = definition.reliesOn?.(keys) ?? null;
   if (reliance !== null) origin.push(reliance);
-  if (timingSchema.safeParse(setting.timing).success) return { ...read, setting };
-  return {
-    problem: `${setting.inShort} is out of range: the lab supports timeouts from 1 to ${MAX_TIMEOUT_MS} ms.`,
-  };
+  const limit = whyNotModelled(setting.elections);
+  return limit === null ? { ...read, setting } : { problem: `${setting.inShort} is out of range: ${limit}.` };
 }

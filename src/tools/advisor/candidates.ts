@@ -1,6 +1,6 @@
-import { timingSchema } from '../../shared/cluster/settings';
 import { configuredTimeoutMs, waitQuantile } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting, WantedTiming } from '../../shared/systems/system';
+import { whyNotModelled, whyNotRunnable } from '../../shared/systems/timingLimits';
 import { roundBetween } from '../../shared/basics/roundNumbers';
 
 /** Factors that scale a system's default timing into candidate settings, about 10% apart. */
@@ -51,6 +51,14 @@ export function scaledSetting(
   });
 }
 
+/** Whether the advice considers a setting. One too long to test in the lab counts only if the present one is as well. */
+export function isInReach(setting: SystemSetting, present: SystemSetting): boolean {
+  return (
+    whyNotModelled(setting.elections) === null &&
+    (whyNotRunnable(setting.timing) === null || whyNotRunnable(present.timing) !== null)
+  );
+}
+
 /** Returns settings that the system accepts, one per election timeout (including the current one), ascending. */
 export function candidatesFor(
   system: RaftSystem,
@@ -61,7 +69,7 @@ export function candidatesFor(
     scaledSetting(system, setting, factor, shape);
   const byTimeout = new Map<number, SystemSetting>();
   for (const setting of [scaled(present, 1), ...FACTORS.map((factor) => scaled(system.installed, factor))]) {
-    if (byTimeout.has(timeoutOf(setting)) || !timingSchema.safeParse(setting.timing).success) continue;
+    if (byTimeout.has(timeoutOf(setting)) || !isInReach(setting, present)) continue;
     byTimeout.set(timeoutOf(setting), setting.text === present.text ? present : setting);
   }
   return [...byTimeout.values()].sort((a, b) => timeoutOf(a) - timeoutOf(b));

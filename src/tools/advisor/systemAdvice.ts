@@ -4,6 +4,7 @@ import { ACCEPTED_RISKS, type AcceptedRisk } from '../../shared/predict/failureC
 import type { JudgedSetting, SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { SystemId } from '../../shared/systems';
 import type { SystemSetting } from '../../shared/systems/system';
+import { cutToRunnable } from '../../shared/systems/timingLimits';
 import { failoverRules } from './configuration/mixedSettings';
 import { readConfiguration } from './configuration/readKeys';
 import { bestSetting } from './bestSetting';
@@ -43,7 +44,8 @@ export function systemAdvice(request: SystemRequest, finding = findingFor(reques
     advised,
     check,
     change: advised.point.feasible ? changePlan(system, present.setting, advised.setting, judge) : [],
-    leaders: leadersAdvice(request, timing, (crash) => {
+    // The built-in nodes give only the commit latency here, which the longest wait does not change.
+    leaders: leadersAdvice(request, cutToRunnable(timing), (crash) => {
       const { p50DowntimeMs, p99DowntimeMs, splitVotes } = judge.crash(elections, crash);
       return { p50DowntimeMs, p99DowntimeMs: p99DowntimeMs.value, splitVotes: splitVotes.value ?? 0 };
     }),

@@ -1,5 +1,5 @@
 import { multiplesOf, niceStep } from '../../shared/basics/histogram';
-import { MAX_TIMEOUT_MS, timingSchema } from '../../shared/cluster/settings';
+import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import { goalsInForce, type Advice, type AdviceGoal, type AdvicePoint } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { settingInWords } from '../../shared/predict/adviceFigures';
@@ -13,7 +13,7 @@ import { FINE } from '../../lab/predict/rangeSample';
 import { RangeSearch } from '../../lab/predict/rangeSearch';
 import { rangeModel } from '../../lab/predict/recommendRange';
 import { isUnproven } from './bestSetting';
-import { candidatesFor, DEFAULT_SHAPE, scaledSetting, timeoutOf } from './candidates';
+import { candidatesFor, DEFAULT_SHAPE, isInReach, scaledSetting, timeoutOf } from './candidates';
 import type { Finding } from './warnings';
 
 /** The line extends to this multiple of the longest timeout that it must cover. */
@@ -32,7 +32,7 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
   const marked = { current: pointOf(present), advised: changes ? pointOf(advised) : null };
   const scaled = (factor: number): TradePoint | null => {
     const other = scaledSetting(system, setting, factor);
-    return timingSchema.safeParse(other.timing).success ? pointOf(judge.sketch(other)) : null;
+    return isInReach(other, present.setting) ? pointOf(judge.sketch(other)) : null;
   };
   // If the goals conflict, the line continues to the first stable timeout, which shows what the conflict is.
   const stable = candidatesFor(system, present.setting, DEFAULT_SHAPE).find(

@@ -203,6 +203,13 @@ it('the advisor tries a setting’s timeout range on the built-in nodes', async 
   );
 });
 
+it('the advisor judges a timeout that is too long to try on Live', async () => {
+  await chooseEtcd();
+  await paste('election-timeout: 40000');
+  expect(open.text()).toContain('Keep your settings');
+  expect(open.button('Try it live').getAttribute('aria-disabled')).toBe('true');
+});
+
 const texts = (selector: string) =>
   [...document.querySelectorAll(selector)].map((element) => element.textContent.replace(/\s+/g, ' ').trim());
 const isFolded = (element: Element) => element.closest('details:not([open])') !== null;

@@ -7,6 +7,7 @@ import type { Advice } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import type { SystemSetting } from '../../../shared/systems/system';
+import { whyNotRunnable } from '../../../shared/systems/timingLimits';
 import { CHECK_TRIALS, useAdvisorStore } from '../../state/advisor/advisorStore';
 import { membersRemark } from '../../state/advisor/triedOnLive';
 import { useViewStore } from '../../state/view/viewStore';
@@ -34,7 +35,7 @@ const tryLive = (timing: Timing): Step => ({
   title: 'Try it live',
   about: 'Gives the live cluster this timing and the environment: nodes, network, disk, stalls and load.',
   icon: Radio,
-  blocked: advisor.blocked,
+  blocked: whyNotRunnable(timing) ?? advisor.blocked,
   run: () => advisor.tryLive(timing),
 });
 
@@ -42,7 +43,7 @@ const measureLive = (timing: Timing): Step => ({
   title: `Measure ${advisor.nextTrials(timing)} crashes`,
   about: 'Times the failovers of the built-in nodes, with the environment’s writes and client load.',
   icon: FlaskConical,
-  blocked: advisor.uncheckable,
+  blocked: whyNotRunnable(timing) ?? advisor.uncheckable,
   run: () => advisor.measureLive(timing),
 });
 
@@ -57,7 +58,8 @@ function measureMembers({ system, request }: SystemAdvice, setting: SystemSettin
     .flat()
     .join(' ');
   const run = () => advisor.measureMembers(members);
-  return [{ title: `Measure on ${name}`, about, icon: Server, blocked: advisor.blocked, run }];
+  const blocked = whyNotRunnable(setting.timing) ?? advisor.blocked;
+  return [{ title: `Measure on ${name}`, about, icon: Server, blocked, run }];
 }
 
 const main = computed((): Step => {
