@@ -17,7 +17,7 @@ describe('--present', () => {
     'C:\\No such\\vault.hcl',
     '~/no-such/etcd-2.conf',
   ])('calls a missing file missing: %s', (path) => {
-    expect(() => configurationIn(path)).toThrow(`There is no file ${path}.`);
+    expect(() => configurationIn(path)).toThrow(`the file ${path} does not exist`);
   });
 
   it('calls a folder a folder', () => {

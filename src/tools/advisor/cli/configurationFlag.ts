@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
-import { readTextFile } from '../../../lab/basics/inputFile';
+import { readTextFile, systemCodeOf } from '../../../lab/basics/inputFile';
+import { LabError } from '../../../shared/basics/errors';
 import { SYSTEMS } from '../../../shared/systems';
 
 /** Matches what no path has, and most configurations do: an assignment, a flag, a comment or a second line. */
@@ -14,7 +15,17 @@ const PATH = /^(?:[.~]{0,2}|[a-z]:)[/\\]\S*$|\.[a-z][a-z\d]{1,9}$/i;
  */
 export function configurationIn(given: string): string {
   const isFile = existsSync(given) && !statSync(given).isDirectory();
-  return isFile || isMeantAsPath(given) ? readTextFile(given, 'configuration') : given;
+  if (!isFile && !isMeantAsPath(given)) return given;
+  try {
+    return readTextFile(given, 'configuration');
+  } catch (error) {
+    if (!(error instanceof LabError) || systemCodeOf(error.cause) !== 'ENOENT') throw error;
+    throw new LabError(
+      'bad-file',
+      `--present: the file ${given} does not exist. Give the path of a configuration file, or its settings as text.`,
+      { cause: error },
+    );
+  }
 }
 
 /** A path may name its system, as `/etc/rancher/k3s/config.yaml` does, and would then pass as a text without options. */
