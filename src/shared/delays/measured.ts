@@ -3,6 +3,9 @@ import { plural } from '../basics/format';
 import { delayOfSamples, LONGEST_DELAY_MS, type Distribution } from './distribution';
 import type { Episode } from './pingEpisode';
 
+/** The highest loss, one way, for which the lab gives advice. */
+export const MAX_LOSS = 0.5;
+
 /** The purpose of a delay: one-way message latency, a log sync, or a node's pause. */
 export type DelayRole = 'latency' | 'write' | 'stall';
 

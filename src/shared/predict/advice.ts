@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { FILE_LIMITS } from '../basics/limits';
 import { distributionSchema } from '../delays/distribution';
+import { MAX_LOSS } from '../delays/measured';
 import { seedSchema } from '../experiment/fields';
 import type { Proportion } from '../basics/estimates';
 import { MAX_NODES, type NodeId } from '../basics/ids';
@@ -37,7 +38,7 @@ export const DEFAULT_GOAL = {
 export const FAILOVER_GOALS = ['p99DowntimeMs', 'splitVotes'] as const;
 export type FailoverGoal = (typeof FAILOVER_GOALS)[number];
 
-export const MAX_LOSS = 0.5;
+export { MAX_LOSS };
 /** The smallest cluster that survives a crash. */
 export const FEWEST_NODES = 3;
 /**
