@@ -117,6 +117,10 @@ it.each<[string, string]>([
     'a port',
     `serf_lan = "192.0.2.1"\nserf_wan = "192.0.2.1"\nports {\n  serf_lan = 8301\n  serf_wan = 8302\n}\n${TUNED}`,
   ],
+  [
+    'a second advertised address',
+    consul('a', `advertise_addr = "a"\n${TUNED}\n# /opt/x/net.hcl\nadvertise_addr = "b"`),
+  ],
   ['an address in the environment', `bind_addr = "192.0.2.1"\n${TUNED}\nCONSUL_BIND_ADDR=192.0.2.2`],
   [
     'an excerpt of a file with another address',

@@ -16,10 +16,9 @@ export const NAMES = [
   String.raw`\bnode[._]id|_NODE_ID`,
   'initial-advertise-peer-urls|INITIAL_ADVERTISE_PEER_URLS',
 ].map((key) => assigned(key));
-export const IDENTITIES = [
-  ...NAMES,
-  assigned(String.raw`^(?:advertise[-_]addr|cluster_addr|node-ip)|network:\s+hostname`),
-];
+export const IDENTITIES = [...NAMES, assigned(String.raw`^(?:advertise-addr|node-ip)|network:\s+hostname`)];
+/** Captures the address that stands for the name of a Consul or Vault server that has none. */
+export const OWN_ADDRESS = assigned('^(?:advertise|cluster)_addr');
 export const DATA_FOLDER = assigned(
   String.raw`\bdata[-_]dir|_DATA_DIR|\blog\.dirs|\braft"?[ =:]{0,40}\{[^}]{0,300}?\bpath`,
   String.raw`[\w./][\w.:/\\-]*`,

@@ -1,6 +1,6 @@
 import { cut, fileHeading } from './captions';
 import { byFolder } from './fragments';
-import { activeIn, IDENTITIES, tellingAddress, valuesIn, type Fragments } from './identities';
+import { activeIn, IDENTITIES, OWN_ADDRESS, tellingAddress, valuesIn, type Fragments } from './identities';
 
 /** This file finds what a server's configuration has only once. A text that repeats such a mark holds several servers. */
 
@@ -45,7 +45,7 @@ export function serverMarks(text: string, whole?: ServerMarks): ServerMarks {
   const identities = [address ? valuesIn(effective, address).slice(isOne ? -1 : 0) : [], ...named];
   const names = identities.reduce((most, values) => (values.length > most.length ? values : most));
   return {
-    name: identities.flat()[0],
+    name: identities.flat()[0] ?? valuesIn(active, OWN_ADDRESS)[0],
     kinds: [
       ...identities.flatMap((values, at) => (values.length > 0 ? `identity ${at}` : [])),
       ...repeats.keys(),
