@@ -16,9 +16,10 @@ import { standingOut } from './standingOut';
 
 /** This file decides which pings count if the runs to one host differ. Pooling them would dilute a bad hour. */
 
+/** One run, or consecutive short runs. */
 interface Run extends RunAnswers {
-  /** The run's position among those to its host, from 1. */
-  readonly number: number;
+  /** The positions among the runs to the host, from 1. */
+  readonly numbers: readonly number[];
 }
 
 /** Runs to one host that are alike, and worse than the host's other runs. */
@@ -33,6 +34,9 @@ interface BadRuns extends HostFigures {
 type Host = Pick<Answers, 'runs'> & { readonly host?: string };
 
 const MOST_NUMBERS = 6;
+/** A few bad seconds fill a shorter run, as in a log of `ping -c 4`. Such runs are joined up to `JOINED_PINGS`. */
+const FEWEST_PINGS = 20;
+const JOINED_PINGS = 100;
 const NONE_LOST = { count: 0, of: 1 };
 
 /**
@@ -42,7 +46,7 @@ const NONE_LOST = { count: 0, of: 1 };
 export function withWorstRuns(used: UsedAnswers, hosts: readonly Host[]): UsedAnswers {
   const repeated = hosts.flatMap(({ host, runs }) => {
     const whose = `of ${runs.length}${host === undefined ? '' : ` to ${host}`}`;
-    return runs.length < 2 ? [] : { whose, runs: runs.map((run, at) => ({ ...run, number: at + 1 })) };
+    return runs.length < 2 ? [] : { whose, runs: withShortJoined(runs) };
   });
   const lossy = repeated.flatMap(({ runs, whose }) => lossiest(runs, whose));
   const slow = repeated.flatMap(({ runs, whose }) => slowest(runs, whose));
@@ -57,6 +61,24 @@ export function withWorstRuns(used: UsedAnswers, hosts: readonly Host[]): UsedAn
         ...chosen,
         remarks: [...(chosen.remarks ?? []), `no response in ${inSeries(silent.slice(0, MOST_NUMBERS))}`],
       };
+}
+
+function withShortJoined(runs: readonly RunAnswers[]): Run[] {
+  const joined: Run[] = [];
+  let isOpen = false;
+  for (const [at, run] of runs.entries()) {
+    const isShort = lostIn([run]).of < FEWEST_PINGS;
+    const earlier: Run[] = isShort && isOpen ? joined.splice(-1) : [];
+    const parts: Run[] = [...earlier, { ...run, numbers: [at + 1] }];
+    joined.push({
+      numbers: parts.flatMap(({ numbers }) => numbers),
+      valuesMs: parts.flatMap(({ valuesMs }) => valuesMs),
+      loss: totalOf(parts.flatMap(({ loss }) => loss ?? [])),
+    });
+    isOpen = isShort && lostIn(parts).of < JOINED_PINGS;
+  }
+  // The last short runs may still be too few to judge.
+  return joined.filter((run) => lostIn([run]).of >= FEWEST_PINGS);
 }
 
 function withLoss(used: UsedAnswers, found: readonly BadRuns[]): UsedAnswers {
@@ -162,7 +184,7 @@ function badRuns(worst: readonly Run[], all: readonly Run[], whose: string): Bad
 }
 
 function nameOf(runs: readonly Run[], whose: string): string {
-  if (runs.length > MOST_NUMBERS) return `${runs.length} runs ${whose}`;
-  const numbers = runs.map(({ number }) => number).sort((a, b) => a - b);
-  return `${runs.length === 1 ? 'run' : 'runs'} ${inSeries(numbers.map(String))} ${whose}`;
+  const numbers = runs.flatMap((run) => run.numbers).sort((a, b) => a - b);
+  if (numbers.length > MOST_NUMBERS) return `${numbers.length} runs ${whose}`;
+  return `${numbers.length === 1 ? 'run' : 'runs'} ${inSeries(numbers.map(String))} ${whose}`;
 }

@@ -78,6 +78,15 @@ describe('unlike runs of ping to one host', () => {
     expect(file.readAs).toMatch(/90 of 100 lost.*capped/);
   });
 
+  it('are joined if they are short, so that neither a few seconds nor chance decide', () => {
+    const short = (times: Times) => Array.from({ length: 25 }, (_, at) => times.slice(4 * at, 4 * at + 4));
+    const day = (bad: Times) => read(runs([GOOD, GOOD, bad, GOOD, GOOD, GOOD].flatMap(short)));
+    expect(day(LOSSY).facts.loss).toBe(oneWay(0.2));
+    expect(day(LOSSY).readAs).toContain('25 runs of 150');
+    expect(day(run(20).fill(null, 41, 44)).facts.loss).toBeLessThanOrEqual(oneWay(0.03));
+    expect(medianOf(day(run(20).fill(400, 40, 44)).delay)).toBe(20);
+  });
+
   it('name a run without a response, which counts only in the total', () => {
     const file = read(runs([GOOD, run(20).fill(null), GOOD, GOOD]));
     expect(file.facts.loss).toBe(oneWay(0.25));
