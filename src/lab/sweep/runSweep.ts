@@ -1,6 +1,4 @@
 import { messageOf } from '../../shared/basics/errors';
-import type { Attendant } from '../runs/heldFiles';
-import { formatJson } from '../runs/jsonFile';
 import { vanishedError } from '../runs/vanished';
 import { compareMachines, readMachines } from './machines';
 import { measureSweep, type MeasureSweepOptions } from './measureSweep';
@@ -15,8 +13,7 @@ export type RunSweepOptions = SimulateSweepOptions & MeasureSweepOptions;
  * @throws LabError if the sweep cannot be completed; finished trials are kept
  */
 export async function runSweep(log: SweepLog, options: RunSweepOptions): Promise<void> {
-  const warn = (text: string): void => options.onEvent?.({ kind: 'warning', text });
-  await toItsEnd(log, { signal: options.signal, warn }, () =>
+  await toItsEnd(log, () =>
     log.sweep.base.engine === 'simulation' ? simulateSweep(log, options) : measureSweep(log, options),
   );
 }
@@ -27,22 +24,14 @@ export async function runSweep(log: SweepLog, options: RunSweepOptions): Promise
  * @param work runs the trials of the sweep's cells
  * @throws any error from `work`
  */
-export async function toItsEnd(
-  log: SweepLog,
-  attendant: Attendant,
-  work: () => Promise<void>,
-): Promise<void> {
-  log.held.attend(attendant);
+export async function toItsEnd(log: SweepLog, work: () => Promise<void>): Promise<void> {
   try {
     await work();
-    // A stopped simulation ignores the errors of its last batches.
-    log.requireSaved();
     if (
       log.sweep.base.engine === 'processes' &&
       (log.machines ?? (await readMachines(log.folder))) !== null
     ) {
       log.machines = await compareMachines(log.folder, log.size);
-      await log.writeDerived('machines', formatJson(log.machines));
     }
     await log.end(log.isComplete ? 'done' : 'stopped', null);
   } catch (error) {

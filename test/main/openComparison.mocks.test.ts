@@ -1,0 +1,38 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { isCancelled } from '../../src/lab/predict/cancellation';
+import { PendingPredictions } from '../../src/lab/predict/pendingPredictions';
+import { risks } from '../../src/lab/predict/predict';
+import { openComparison } from '../../src/main/openComparison';
+import { experimentSchema } from '../../src/shared/experiment/experiment';
+import { describeExperiment } from '../../src/shared/predict/description';
+
+vi.mock('../../src/lab/predict/predict', () => ({ risks: vi.fn() }));
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+it.each([
+  ['Compare waits for a running prediction only briefly', 2100, () => undefined],
+  ['Stop does not wait for it at all', 0, (stop) => void stop.abort()],
+])('%s', async (_, afterMs, act) => {
+  const predictions = new PendingPredictions();
+  const endless = predictions
+    .run(async (flag) => {
+      while (!isCancelled(flag)) await new Promise((resolve) => setTimeout(resolve, 100));
+    })
+    .catch(() => undefined);
+  // Both run in one thread.
+  vi.mocked(risks).mockImplementation(() => endless.then(() => ({ risk: null, isFragile: false })));
+  const experiment = experimentSchema.parse({});
+  const range = { experiment, described: describeExperiment(experiment), earlier: [], isMeasured: true };
+  const parts = { createRun: () => expect.unreachable(), foldersOf: () => Promise.resolve([]), predictions };
+  const [stop, ended] = [new AbortController(), vi.fn()];
+  void openComparison([range, range], { target: null }, parts)
+    .then(({ compare }) => compare({ cluster: {}, signal: stop.signal }))
+    .then(ended);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(ended).not.toHaveBeenCalled();
+  act(stop);
+  await vi.advanceTimersByTimeAsync(afterMs);
+  expect(ended).toHaveBeenCalledWith({ summaries: [], better: undefined });
+});
