@@ -168,6 +168,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       onProblem: (problem) => {
         this.windows.note(problem, 'warning');
       },
+      onHeldFile: (warning) => {
+        this.windows.alert(warning);
+      },
     });
     const programs = new ChosenPrograms(backend.programs, () => {
       if (this.jobs.queue.length === 0) return;

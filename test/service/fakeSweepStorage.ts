@@ -1,3 +1,4 @@
+import { HeldFiles } from '../../src/lab/runs/heldFiles';
 import { summarise } from '../../src/lab/trial/summary';
 import type { OnCluster } from '../../src/service/cluster/measuredClusters';
 import type { OpenedSweep, SweepStorage } from '../../src/service/jobs/sweepJobs';
@@ -19,6 +20,7 @@ const cells: SweepCell[] = (['done', 'waiting'] as const).map((state, cell) => (
 
 /** Sweeps that run until they are stopped, or the test ends them. */
 export class FakeSweepStorage implements SweepStorage {
+  readonly held = new HeldFiles();
   /** In the order in which they were made: s1, s2 … */
   readonly sweeps = new Map<string, Sweep>();
   /** Ids in the order in which they began. */
@@ -74,6 +76,7 @@ export class FakeSweepStorage implements SweepStorage {
       cell: () => cells[0]!,
       onChange: () => undefined,
       close,
+      held: this.held,
     };
     const run: OpenedSweep['run'] = (signal, _say, onCluster) =>
       new Promise<void>((resolve, reject) => {

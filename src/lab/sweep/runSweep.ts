@@ -1,4 +1,5 @@
 import { messageOf } from '../../shared/basics/errors';
+import { formatJson } from '../runs/jsonFile';
 import { vanishedError } from '../runs/vanished';
 import { compareMachines, readMachines } from './machines';
 import { measureSweep, type MeasureSweepOptions } from './measureSweep';
@@ -27,11 +28,14 @@ export async function runSweep(log: SweepLog, options: RunSweepOptions): Promise
 export async function toItsEnd(log: SweepLog, work: () => Promise<void>): Promise<void> {
   try {
     await work();
+    // A stopped simulation ignores the errors of its last batches.
+    log.requireSaved();
     if (
       log.sweep.base.engine === 'processes' &&
       (log.machines ?? (await readMachines(log.folder))) !== null
     ) {
       log.machines = await compareMachines(log.folder, log.size);
+      await log.writeDerived('machines', formatJson(log.machines));
     }
     await log.end(log.isComplete ? 'done' : 'stopped', null);
   } catch (error) {

@@ -8,7 +8,7 @@ import type { Job, JobQueue } from './jobQueue';
 
 export type SweepView = Pick<
   SweepLog,
-  'sweepId' | 'sweep' | 'progress' | 'data' | 'cell' | 'onChange' | 'close'
+  'sweepId' | 'sweep' | 'progress' | 'data' | 'cell' | 'onChange' | 'close' | 'held'
 >;
 
 /** A sweep that exists on disk and is open for running or resuming. */
@@ -39,6 +39,8 @@ export interface SweepListener {
   readonly onCluster: OnCluster;
   /** Called with a message for the user, such as a sweep's failure, a repair of its files or the status of workers. */
   readonly onProblem: (problem: string) => void;
+  /** Called with a warning that the user must act on: another program holds one of the sweep's files. */
+  readonly onHeldFile: (warning: string) => void;
 }
 
 type Calls = Pick<
@@ -143,7 +145,7 @@ export class SweepJobs {
 
   private jobOf(opened: OpenedSweep): Job & { readonly sweepId: string } {
     const { log } = opened;
-    const { onBegin, onChange, onFastMode, onCluster, onProblem } = this.listener;
+    const { onBegin, onChange, onFastMode, onCluster, onProblem, onHeldFile } = this.listener;
     const isFast = log.sweep.base.fast === true && !opened.isElsewhere;
     this.currentId = log.sweepId;
     this.starting = log;
@@ -155,6 +157,7 @@ export class SweepJobs {
         this.shown = log;
         onBegin(cellsBegun(log));
         log.onChange(onChange);
+        log.held.attend({ signal, warn: onHeldFile });
         if (isFast) onFastMode(true);
         await opened.run(signal, onProblem, onCluster).catch((error: unknown) => {
           onProblem(`The sweep “${log.sweep.name}” failed: ${messageOf(error)}`);

@@ -58,9 +58,7 @@ const EVENTS_KEPT = 100;
  * @throws LabError if the sweep cannot be completed; the finished trials are kept
  */
 export async function runSharedSweep(log: SweepLog, options: ShareSweepOptions): Promise<void> {
-  await toItsEnd(log, { signal: options.signal, warn: (text) => options.say?.(text) }, () =>
-    shareSweep(log, options),
-  );
+  await toItsEnd(log, () => shareSweep(log, options));
 }
 
 /**

@@ -13,6 +13,7 @@ import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { folderForTest } from '../../folders';
+import { raftLab } from '../../main/cli/raftLab';
 import { bytesOf } from './bytesOf';
 
 /** The end of the paths that another program holds, and the number of changes that Windows is still to refuse. */
@@ -62,11 +63,12 @@ const hold = (name: string, refusals = FOR_A_WHILE) => Object.assign(held, { nam
 /** Runs a sweep, and returns its warnings. */
 async function run(log: SweepLog, { stopsAtWarning = false } = {}): Promise<string[]> {
   const [stop, warnings] = [new AbortController(), []];
-  const onEvent = ({ text }) => {
+  const warn = (text) => {
     warnings.push(text);
     if (stopsAtWarning) stop.abort();
   };
-  await runSweep(log, { spawner: { fork: () => expect.unreachable() }, signal: stop.signal, onEvent });
+  log.held.attend({ signal: stop.signal, warn });
+  await runSweep(log, { spawner: { fork: () => expect.unreachable() }, signal: stop.signal });
   return warnings;
 }
 
@@ -113,6 +115,16 @@ it('a sweep that is stopped while trials.csv is held says to close it, and can b
   expect((await loadSweep(folder, log.sweepId)).trialsDone).toBe(0);
   await run(await SweepLog.resume(folder, log.sweepId, '1.2.3'));
   expect(await bytesOf(log.folder)).toEqual(expected);
+});
+
+it('the command line warns of a held file, and ends as usual', async () => {
+  hold('trials.csv');
+  const { code, err } = await raftLab(
+    'sweep --engine simulation --trials 20 --vary latency=1,5 --out',
+    folder,
+  );
+  expect(err).toContain('trials.csv is open in another program');
+  expect(code).toBe(0);
 });
 
 it('a run gets its summary once that file is released', async () => {

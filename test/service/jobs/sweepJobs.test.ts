@@ -27,6 +27,7 @@ beforeEach(() => {
     onFastMode: (isRunning) => told.push(`fast ${isRunning}`),
     onCluster: () => undefined,
     onProblem: (problem) => told.push(problem),
+    onHeldFile: (warning) => told.push(`alert: ${warning}`),
   });
 });
 
@@ -52,6 +53,14 @@ describe('a sweep', () => {
     await sweeps.calls.startSweep({ ...sweep, base: { ...sweep.base, fast: true } });
     await sweeps.calls.stopSweep();
     expect(told).toEqual(['room', 'cells 0', 'fast true', 'fast false', 'room back']);
+  });
+
+  it('alerts the user to a file that another program holds', async () => {
+    await start('simulation');
+    await storage.held.update('cells.csv', () =>
+      Promise.reject(Object.assign(new Error(), { code: 'EBUSY' })),
+    );
+    expect(told.at(-1)).toMatch(/^alert: cells\.csv is open in another program/);
   });
 
   it('is locked while it runs, but not while it waits or after it failed', async () => {

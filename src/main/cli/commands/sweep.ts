@@ -149,13 +149,12 @@ async function runAndPrint(
     display.showShare({ done, total }, () => progressInWords(progress));
   };
   const redraw = setInterval(show, REDRAW_MS);
+  const say = (text: string): void => {
+    display.say(text);
+  };
+  log.held.attend({ signal: stop.signal, warn: say });
   try {
-    await run(log, {
-      signal: stop.signal,
-      say: (text) => {
-        display.say(text);
-      },
-    });
+    await run(log, { signal: stop.signal, say });
     display.end();
     print(report(log, asJson, onWrites));
     // Piped output leaves out the folder, so it is reported on stderr.
