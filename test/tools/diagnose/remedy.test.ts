@@ -250,6 +250,28 @@ describe('the current settings', () => {
     expect(notes[0]).toMatch(/On b: election-timeout 1000 ms.* On a: election-timeout 5000 ms/);
   });
 
+  it.each([
+    ['the last of one server’s fragments', '/tmp/a/consul.d/zz.json', '', 'raft_multiplier 10'],
+    ['the last of its fragments on Windows', 'C:\\tmp\\a\\consul.d\\zz.json', '', 'raft_multiplier 10'],
+    [
+      'the shorter ones if each file has a name',
+      '/tmp/a/consul.d/zz.json',
+      '"node_name": "b", ',
+      'raft_multiplier 2',
+    ],
+    ['the shorter ones of two folders', '/tmp/b/consul.d/zz.json', '', 'raft_multiplier 2'],
+  ])('are %s', (_, path, name, inShort) => {
+    const files = [
+      file(`{${name}"bind_addr": "192.0.2.9", "performance": {"raft_multiplier": 10}}`, path),
+      file(
+        'server = true\nnode_name = "a"\nbind_addr = "192.0.2.1"\nperformance { raft_multiplier = 2 }',
+        path.replace('/b/', '/a/').replace('zz.json', 'consul.hcl'),
+      ),
+    ];
+    const { current } = remedyFor({ ...findingsOf([], NO_SETTINGS), system: 'consul' }, files);
+    expect(current?.setting.inShort).toBe(inShort);
+  });
+
   it('are the shorter ones of two files', () => {
     const files = [file('ETCD_ELECTION_TIMEOUT=5000', 'a'), file('ETCD_ELECTION_TIMEOUT=2000', 'b')];
     expect(remedyFor(findingsOf([], NO_SETTINGS), files).notes).toEqual([

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../shared/basics/groupBy';
 import { cut, fileHeading, type Part } from './captions';
 import { stemOf } from './host';
 import { activeIn, DATA_FOLDER, NAMES, valuesIn } from './identities';
@@ -21,6 +22,27 @@ export function joinedFragments(text: string): Part[] | null {
     if (group === groups.at(-1) && isRepeated(first) && !group.every(isRepeated)) return group;
     return { ...first, text: group.map((file) => `# ${file.label}\n${file.text}`).join('\n') };
   });
+}
+
+/**
+ * Groups separate files into the fragments of each server, in the order of their names, in which a server loads them.
+ * Any other file is a group of its own.
+ */
+export function fragmentsAmong<File extends { readonly name: string; readonly text: string }>(
+  files: readonly File[],
+): (readonly File[])[] {
+  // The root of a path says nothing here: the files may have been collected anywhere.
+  const labelOf = ({ name }: File): string => name.replaceAll('\\', '/').replace(/^\/+/, '');
+  return [...groupBy(files, (file) => folderOf(labelOf(file))).values()].flatMap((listed) =>
+    listed.length > 1 && areFragments(listed.map((file) => ({ label: labelOf(file), text: file.text })))
+      ? [listed.toSorted((a, b) => (a.name < b.name ? -1 : 1))]
+      : listed.map((file) => [file]),
+  );
+}
+
+/** Joins the texts of one server's fragments into a paste that is read as such, whatever their files are called. */
+export function asOneServer(texts: readonly string[]): string {
+  return texts.map((text, at) => `==> conf.d/${at + 1}.conf <==\n${text}`).join('\n');
 }
 
 /** Groups the files of a paste that are the fragments of one server. Any other file is a group of its own. */

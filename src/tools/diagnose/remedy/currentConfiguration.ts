@@ -5,6 +5,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../advisor/configuration/readKeys';
 import { clusterSizeIn } from '../../advisor/configuration/clusterSize';
+import { asOneServer, fragmentsAmong } from '../../advisor/configuration/fragments';
 import { serverMarks } from '../../advisor/configuration/serverMarks';
 import { TRAITS } from '../systemTraits';
 import type { Problem } from '../../../shared/systems/system';
@@ -59,8 +60,11 @@ export function currentConfiguration(
     (read.mixed?.servers ?? [read]).some(({ setting }) => agreesWithLogs(setting, logged.setting, findings));
   const conflict = (name: string, { setting }: Read): string =>
     `${name} sets ${setting.inShort}, but the logs show ${contradiction(setting, findings.settings) ?? logged.setting.inShort}.`;
-  const candidates = files.map(({ name, text }) => ({ name, read: readFile(findings, text) }));
-  const usable = candidates.flatMap(({ name, read }) => ('problem' in read ? [] : [{ name, read }]));
+  const candidates = readFiles(findings, files);
+  const usable = [...new Set(candidates.map(({ read }) => read))].flatMap((read) => {
+    const names = candidates.filter((one) => one.read === read).map(({ name }) => name);
+    return 'problem' in read ? [] : [{ name: names.join(' + '), read }];
+  });
   const uses = (chosen: Read | null): OtherFileUse[] =>
     candidates.map(({ name, read }) => {
       if ('problem' in read) return unusedFile(name, read.problem);
@@ -158,6 +162,17 @@ function readGiven(findings: Findings, given: string, logged: Read | null): Read
   return 'problem' in read
     ? (base ?? { ...alone, text: given })
     : { ...read, unused: alone.unused, isDefaultInDoubt: alone.isDefaultInDoubt };
+}
+
+/** Reads each file. The fragments of one server share the reading of their joined text. */
+function readFiles(findings: Findings, files: readonly TextFile[]): { name: string; read: Read | Problem }[] {
+  const each = files.map((file) => ({ ...file, read: readFile(findings, file.text) }));
+  for (const fragments of fragmentsAmong(each.filter(({ read }) => !('problem' in read)))) {
+    if (fragments.length === 1) continue;
+    const read = readFile(findings, asOneServer(fragments.map(({ text }) => text)));
+    if (!('problem' in read)) for (const fragment of fragments) fragment.read = read;
+  }
+  return each;
 }
 
 function readFile(findings: Findings, text: string): Read | Problem {
