@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { allowanceMs } from '../../../src/lab/processes/delayGovernor';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
-import { withCalculated } from '../../../src/lab/sweep/cellLog';
+import { CellPredictions } from '../../../src/lab/sweep/cellPredictions';
 import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSetup } from '../../../src/lab/trial/trialContext';
 import { narrowRangesWarning } from '../../../src/shared/predict/addedDelay';
@@ -14,16 +14,19 @@ const trialsOf = (flags: string) =>
   );
 
 describe('an experiment with ranges per node', () => {
-  it('counts the measured stalls that outlast a node’s own range', () => {
-    const experiment = experimentIn('--election-timeout 1000-2000 --node-timeout A=150-300');
+  it('counts the measured stalls that outlast a node’s own range', async () => {
+    const flags = '--election-timeout 1000-2000 --node-timeout A=150-300';
+    const experiment = experimentIn(flags);
     const summary = summarise(trialsOf('--trials 1'), null);
-    const sweep = sweepIn('--vary latency=1,2');
+    const predictions = CellPredictions.of(sweepIn(`${flags} --vary latency=0,2`));
+    await predictions.obtain(0, experiment);
     const oneStallAnHour = {
       observedMs: 3_600_000,
       lateHeartbeats: [{ lateMs: 600, intervalMs: 75, count: 1 }],
     };
     const [assumed = NaN, measured = NaN] = [undefined, oneStallAnHour].map(
-      (stalls) => withCalculated(summary, experiment, sweep, stalls).summary.calculatedSpuriousPerDay,
+      (stalls) =>
+        predictions.addTo({ cell: 0, summary }, experiment, stalls).summary.calculatedSpuriousPerDay,
     );
     expect(measured - assumed).toBeCloseTo(24, 6);
   });

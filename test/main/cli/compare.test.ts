@@ -74,9 +74,12 @@ it.each([
   },
 ])('compare reports a damaged run as text, as JSON and in the report: $words', async ({ change, words }) => {
   const folder = folderForTest();
-  const text = RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
-  const imported = () => importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
-  const ids = [await imported(), await imported()];
+  const imported = (runId: string) => {
+    const text =
+      RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ runId, trial })));
+    return importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
+  };
+  const ids = [await imported('one'), await imported('another')];
   const runs = ids.map((id) => join(folder, id));
   const [trials, page] = [join(runs[1]!, 'trials.csv'), join(folder, 'page.html')];
   await writeFile(trials, change((await readFile(trials, 'utf8')).split(/(?<=\n)/)).join(''));
