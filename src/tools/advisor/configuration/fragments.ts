@@ -66,7 +66,7 @@ export function byFolder(files: readonly Part[]): (readonly Part[])[] {
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
 
 /** Whether one server loads all these files of one folder. Files with their own names or data folders are servers. */
-function areFragments(files: readonly Part[]): boolean {
+function areFragments(files: readonly Pick<Part, 'label' | 'text'>[]): boolean {
   const labels = files.map(({ label }) => label);
   const folder = folderOf(labels[0] ?? '');
   const each = files.map(({ text }) => [activeIn(text)]);
