@@ -32,6 +32,18 @@ describe('a log without timestamps', () => {
     '[INFO]  agent.server.raft: entering follower state: follower="Node at 192.0.2.2:8300 [Follower]" leader=',
     '[INFO]  agent: Started DNS server',
   ];
+
+  it('blames a stall only for the loss of the term in which it happened', async () => {
+    const stall = 'wal: sync duration of 3.2s, expected less than 1s';
+    const again = [...STEPS_DOWN, FOLLOWS, `${A} became leader at term 6`];
+    const loses = [
+      `${A} stepped down to follower since quorum is not active`,
+      `${A} became follower at term 6`,
+    ];
+    expect(await causesIn([LEADS, ...again, stall, ...loses])).toBe('leader-stall');
+    expect(await causesIn([LEADS, stall, ...again, ...loses])).toMatch(/partition/);
+  });
+
   const OVSDB = ['received leadership transfer from 1a2b in term 4', 'term 5: starting election'];
 
   it.each([

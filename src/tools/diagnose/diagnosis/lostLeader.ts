@@ -6,7 +6,7 @@ import { byRejections, hasAnswered, isAloneSinceRestart, isRefusalForLeader, REJ
 import { awayRemedy, crashRemedy, downRemedy, NO_MAJORITY, preVoteCheck, stallAdvice } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { HANDOVER_LEAD_MS, handingOverAt, handoverAmong, hasTimedOut } from './handover';
-import { is, isTimeout, namesLostLeader, reportsIn, type EventOf } from './events';
+import { hasLeader, is, isTimeout, namesLostLeader, reportsIn, type EventOf } from './events';
 import { leaveBefore, leftInWords } from './leave';
 import { eventsBetween, isCompleteSince, mayHaveLog, timeOf, type LogEvent, type Member } from './member';
 import { lacksMetaLeader, neverLed } from './noMetaLeader';
@@ -176,11 +176,13 @@ function byExit(cluster: Cluster, trouble: Trouble, exit: LogEvent, untilMs: num
 }
 
 /** Attributes the loss to a stall if the member logged one as it stepped down or timed out, otherwise returns null. */
-function afterStall({ stalls }: Cluster, { member, atMs }: LogEvent, isLeader: boolean): Loss | null {
+function afterStall({ stalls }: Cluster, loss: LogEvent, isLeader: boolean): Loss | null {
+  const { member, atMs } = loss;
   // etcd checks for a majority once per timeout, so it can step down two timeouts after a stall.
   const stall = stalls
     .get(member)
-    ?.find((one) => one.ms >= LEAST_STALL_MS && one.atMs - one.ms <= atMs && one.atMs >= atMs - 2 * SLACK_MS);
+    ?.filter((one) => timeOf(loss) !== null || isInSameTerm(one.event, loss))
+    .find((one) => one.ms >= LEAST_STALL_MS && one.atMs - one.ms <= atMs && one.atMs >= atMs - 2 * SLACK_MS);
   if (stall === undefined) return null;
   const kind = stall.kind === 'disk' ? 'an fsync' : 'a stall';
   const [role, deed] = isLeader ? ['leader', 'was lost'] : ['follower', 'timed out'];
@@ -193,6 +195,13 @@ function afterStall({ stalls }: Cluster, { member, atMs }: LogEvent, isLeader: b
     ...(isLeader && { pauseMs: stall.ms }),
     evidence: [stall.event],
   };
+}
+
+/** Whether a member names no leader between two of its lines, by their order alone. */
+function isInSameTerm(a: LogEvent, b: LogEvent): boolean {
+  const events = a.member.log?.events ?? [];
+  const places = [events.indexOf(a), events.indexOf(b)];
+  return !events.slice(Math.min(...places) + 1, Math.max(...places)).some(hasLeader);
 }
 
 function deposed(cluster: Cluster, exit: LogEvent, before: readonly LogEvent[]): Loss {
