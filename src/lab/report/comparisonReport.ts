@@ -41,6 +41,8 @@ export function exportComparison(
 export function comparisonReportPage({ comparison, trials, madeAt, version }: ComparisonReport): string {
   const { runs, baseline } = comparison;
   const total = runs.reduce((sum, run) => sum + run.trials, 0);
+  // A sum would count the trials of a copy twice.
+  const withTotal = comparison.repeats === undefined ? ` with ${plural(total, 'trial')}` : '';
   const runIds = runs.flatMap((run) => run.runIds);
   const pooled = runs.filter((run) => run.runIds.length > 1);
   const baselineName = runs.find(({ runId }) => runId === baseline)?.name ?? baseline;
@@ -50,7 +52,7 @@ export function comparisonReportPage({ comparison, trials, madeAt, version }: Co
     title:
       runs.length > 4 ? `${plural(runs.length, 'run')} compared` : inSeries(runs.map(({ name }) => name)),
     about: [
-      `${plural(runIds.length, 'run')} with ${plural(total, 'trial')}${trials === 'clean' ? ', excluding contaminated ones' : ''}, compared with ${baselineName}.`,
+      `${plural(runIds.length, 'run')}${withTotal}${trials === 'clean' ? ', excluding contaminated trials' : ''}, compared with ${baselineName}.`,
       ...pooled.map(({ label, runIds: { length } }) => `${label} pools ${length} equal runs.`),
     ],
     blocks: [

@@ -93,6 +93,16 @@ it.each([
   expect(await readFile(page, 'utf8')).toContain(sentence);
 });
 
+it('the report of a comparison gives no total that would count a copy twice', async () => {
+  const folder = folderForTest();
+  const text = RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
+  const imported = async () =>
+    join(folder, await importOne(folder, { fileName: 'a.csv', text }, { version: '0.1.0' }));
+  const page = join(folder, 'page.html');
+  await raftLab('report', await imported(), await imported(), '--out', page);
+  expect(await readFile(page, 'utf8')).toMatch(/2 runs, compared with.*repeats 40 trials/s);
+});
+
 it('compare explains that it needs at least two runs', async () => {
   for (const line of ['compare', 'compare one']) {
     expect((await raftLab(line)).err).toBe('A comparison needs at least two runs, by folder or id.\n');
