@@ -170,3 +170,15 @@ describe('several servers are told apart', () => {
     expect(timeouts('consul', text)).toContain('several servers');
   });
 });
+
+it.each([
+  ['tail', (path, line) => `==> ${path} <==\n${line}\n`],
+  ['grep -r', (path, line) => `${path}:${line}`],
+])('the fragment with the last name wins, in whichever order %s lists them', (_, listed) => {
+  const files = [
+    listed('/etc/consul.d/zz.hcl', 'performance { raft_multiplier = 10 }'),
+    listed('/etc/consul.d/consul.hcl', 'performance { raft_multiplier = 2 }'),
+  ];
+  for (const order of [files, files.toReversed()])
+    expect(readConfiguration('consul', order.join('\n')).setting.inShort).toBe('raft_multiplier 10');
+});

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../shared/basics/groupBy';
-import { cut, fileHeading, type Part } from './captions';
+import { cut, fileHeading, withCaptions, type Part } from './captions';
 import { stemOf } from './host';
 import { activeIn, DATA_FOLDER, NAMES, valuesIn } from './identities';
 
@@ -22,6 +22,24 @@ export function joinedFragments(text: string): Part[] | null {
     if (group === groups.at(-1) && isRepeated(first) && !group.every(isRepeated)) return group;
     return { ...first, text: group.map((file) => `# ${file.label}\n${file.text}`).join('\n') };
   });
+}
+
+/**
+ * Sorts the HCL and JSON fragments in one server's paste by name, as the server does, since `grep -r` and `find` list
+ * them in any order. Keeps a text that is in that order already, or has several folders of fragments.
+ */
+export function inLoadOrder(pasted: string): string {
+  const text = withCaptions(pasted);
+  const files = cut(text, fileHeading);
+  const [fragments, another] = byFolder(files).filter(({ length }) => length > 1);
+  if (fragments === undefined || another !== undefined) return pasted;
+  if (!fragments.every(({ label }) => /\.d\/[^/]+\.(?:hcl|json)$/.test(label))) return pasted;
+  const sorted = fragments.toSorted((a, b) => (a.label < b.label ? -1 : 1));
+  if (sorted.every((file, at) => file === fragments[at])) return pasted;
+  return files
+    .map((file) => sorted[fragments.indexOf(file)] ?? file)
+    .map((file) => (file.label === '' ? file.text : `# ${file.label}${file.text}`))
+    .join('\n');
 }
 
 /**

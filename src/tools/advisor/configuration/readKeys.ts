@@ -4,11 +4,13 @@ import { checkSize } from '../../../shared/basics/limits';
 import { same } from '../../../shared/basics/same';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { checkReading, HOST_COST, type Host } from './host';
+import { inLoadOrder } from './fragments';
 import { hostsInPaste } from './joinedFiles';
 import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mixedSettings';
 import { LISTS_HOSTS, repaired } from './pastedText';
 import { sectionsIn, treesIn } from './sections';
 import { serversAmong } from './servers';
+import { serverMarks } from './serverMarks';
 import { unusedTimeouts, type UnusedTimeouts } from './unusedTimeouts';
 import type {
   Configuration as OneConfiguration,
@@ -30,9 +32,12 @@ const UNPARSED_HOSTS =
  * Parses a pasted configuration: flags, environment variables, code, or a YAML, TOML, JSON, HCL or properties file.
  * Empty text yields the system's defaults. Importing this function loads the parsers for these formats.
  */
-export function readConfiguration(id: SystemId, pasted: string): Configuration | Problem {
+export function readConfiguration(id: SystemId, given: string): Configuration | Problem {
   try {
-    checkSize('This text', pasted.length, 'configuration');
+    checkSize('This text', given.length, 'configuration');
+    const ordered = inLoadOrder(given);
+    // Moving a file could move the heading of the next server with it.
+    const pasted = ordered === given || serverMarks(given).count > 1 ? given : ordered;
     const text = repaired(pasted);
     const trees = treesIn(text);
     const sections = sectionsIn(text, 0, trees);
