@@ -61,7 +61,7 @@ export function risksIn(experiment: Experiment, size = USUAL_SAMPLE): Stability 
   return risksFor(describeExperiment(experiment), experiment.kind, size);
 }
 
-/** What is predicted for a cell of a sweep, from its settings alone. */
+/** The figures of a sweep cell that follow from its settings alone. */
 export interface CellPrediction {
   /** Spurious elections per day without measured stalls, or null if the rate cannot be calculated. */
   readonly spuriousPerDay: number | null;

@@ -167,7 +167,7 @@ function answersInRuns(runs: readonly PingRun[]): Answers {
   };
 }
 
-/** Where headers and summaries were cut out, another run begins when the sequence numbers start again. */
+/** Splits ping output without headers and summaries into runs, at each restart of the sequence numbers. */
 function answersOfEach(run: PingRun): RunAnswers[] {
   const timesIn = (lines: PingRun['lines']): number[] => lines.flatMap(({ ms }) => ms ?? []);
   const numbered = run.summary === null ? numberedSeriesIn(run.lines) : [];

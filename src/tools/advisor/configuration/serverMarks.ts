@@ -39,7 +39,7 @@ export function serverMarks(text: string, whole?: ServerMarks): ServerMarks {
   const repeats = repeatsIn(effective);
   const mostRepeats = [...repeats.values()].reduce((a, b) => Math.max(a, b), 0);
   const named = IDENTITIES.map((pattern) => valuesIn(active, pattern));
-  // Where all else occurs once, a second address overrides the first.
+  // A second address overrides the first if every other mark occurs once.
   const isOne = Math.max(mostRepeats, ...named.map(({ length }) => length)) === 1;
   const address = whole ? whole.address : isOne ? undefined : tellingAddress(effective, named);
   const identities = [address ? valuesIn(effective, address).slice(isOne ? -1 : 0) : [], ...named];

@@ -108,7 +108,7 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
       const peer = peerOf(sign, lookup);
       if (sign.type === 'peerLost' && ((sign.isGossip && peer?.node === 0) || peer?.isLearnerAt(atMs)))
         continue;
-      // Of the gossip, only a server's leave and its return matter.
+      // A gossip event matters only if it is a server's leave or its return.
       if (sign.type === 'gossip') {
         if (peer === null || !(sign.hasLeft || haveLeft.has(peer))) continue;
         haveLeft.add(peer);
