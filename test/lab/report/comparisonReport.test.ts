@@ -58,7 +58,7 @@ describe('the report of several runs', () => {
     const runIds = [await recorded('a', 150), await recorded('b', 150)];
     const request = { runIds, baseline: runIds[1]!, trials: 'clean' as const };
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
-    expect(page).toMatch(/2 runs with\s+90 trials,\s+excluding contaminated ones/);
+    expect(page).toMatch(/2 runs with\s+90 trials,\s+excluding contaminated trials/);
     expect(page).toContain(`--baseline ${runIds[1]!} --clean`);
   });
 
