@@ -39,6 +39,12 @@ function labelOf(line: string): string | undefined {
   return label?.split(',')[0];
 }
 
+/** Matches the figures that do not depend on chance: predictions, a run's settings and a stored value. */
+const CERTAIN = /predicted .*|^\d+ leader crashes [^…]*|x is \d+/g;
+
+const withSingleSpaces = (text: string): string => text.replaceAll(/ +/g, ' ');
+const certainIn = (line: string): string[] => withSingleSpaces(line).match(CERTAIN) ?? [];
+
 const folder = folderForSuite();
 
 beforeAll(() => {
@@ -71,18 +77,19 @@ it('the tutorial parser finds every command and its output on the page', () => {
   expect(steps.flatMap(({ shown }) => shown.map(labelOf))).toEqual(
     expect.arrayContaining(['elected in', 'Split-vote rate', 'Failed terms', 'predicted', 'Safety checks']),
   );
+  expect(steps.flatMap(({ shown }) => shown.flatMap(certainIn))).toHaveLength(4);
 });
 
 it.each(steps)(
-  'raft-lab $command succeeds and prints the labels shown',
+  'raft-lab $command prints the labels shown, and the figures that do not depend on chance',
   async ({ command, typed, shown }) => {
     const input = typed.length === 0 ? null : `${typed.join('\n')}\n`;
     const { ended, out, err } = startWith(input, folder, ...command.split(' ').flatMap(expand));
     const { code } = await ended;
     expect(code, err()).toBe(0);
-    const labels = shown.flatMap((line) => labelOf(line) ?? []);
+    const expected = shown.flatMap((line) => [labelOf(line) ?? [], certainIn(line)].flat());
     expect(
-      labels.filter((label) => !out().includes(label)),
+      expected.filter((text) => !withSingleSpaces(out()).includes(text)),
       out(),
     ).toEqual([]);
   },
