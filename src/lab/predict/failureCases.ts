@@ -20,7 +20,8 @@ import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousM
 /**
  * This file decides whether a setting keeps a leader after the loss of a site or a node, and on a bad day
  * (docs/advisor.md). Every recommendation, and every verdict on measured ranges, asks here. The cases are never
- * combined with each other, but nodes that are already down stay down in all.
+ * combined with each other, but nodes that are already down stay down in all. Links that are constant or nearly so get
+ * the usual jitter. Any other link, such as a ping file, keeps its distribution.
  */
 
 /** A node that is left in a failure case. */

@@ -170,8 +170,8 @@ export class RangeSearch {
   }
 
   /**
-   * Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. The
-   * leader after the loss of a site or a node is given up only for goals that are then met.
+   * Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. A
+   * choice that keeps no leader after the loss of a site or a node is taken only if it meets all goals.
    */
   #lowered(usual: Choice, size: number): Choice {
     const { model, goal } = this;

@@ -70,7 +70,9 @@ export function isStoredName(name: string, kind: ResultKind): boolean {
 }
 
 /**
- * Whether a folder holds a run or sweep, however damaged. Never throws.
+ * Whether a folder holds a run or sweep, however damaged. One file that only the lab stores is proof. Without proof,
+ * a folder with a name from the lab needs one main file that is in the lab's form, blank or unreadable. A renamed
+ * folder needs `ENOUGH_FILES`, one of them in the lab's form. A sweep is also recognised by its cells. Never throws.
  *
  * @param name the folder's name before it was moved to the trash
  */

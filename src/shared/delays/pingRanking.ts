@@ -29,7 +29,9 @@ const UNLIKE: Margins = { medianMs: 1, slowMs: 20, errors: 2 };
  * Less certainty is needed than for `UNLIKE`, because leaving a host out discards its lost pings altogether.
  */
 const INDISPENSABLE: Margins = { medianMs: 5, slowMs: 50, errors: 1.7 };
+/** A time or a share counts as greater only from this multiple of the other, whatever the margins are. */
 const LEAST_RATIO = 1.25;
+/** The least difference between two shares of pings. In a long file, any difference would be beyond chance. */
 const LEAST_SHARE_APART = 0.005;
 /** Each host is compared with this many of the worst in each respect, so that a scan of a subnet takes linear time. */
 const MOST_RIVALS = 25;
@@ -85,6 +87,10 @@ function beyond(ms: number, marginMs: number): number {
   return Math.max(LEAST_RATIO * ms, ms + marginMs);
 }
 
+/**
+ * Whether `a` has a longer median than `b`, more lost pings, or more slow replies. Slow replies are counted beyond the
+ * median of `b`, and again beyond its p99, which finds rare spikes.
+ */
 function isWorseInAny(a: HostFigures, b: HostFigures, { medianMs, slowMs, errors }: Margins): boolean {
   return (
     a.medianMs >= beyond(b.medianMs, medianMs) ||

@@ -13,7 +13,9 @@ const ROUND_INTERVALS_MS = [2, 5, 10, 20, 50, 100, 200, 250, 500];
 const DRIFT = 1.03;
 
 /**
- * Returns the interval that a run's total time implies, or null if the summary gives none.
+ * Returns the interval that a run's total time implies, or null if the summary gives none. The total is not credible
+ * if the command or the number of pings in flight contradicts it. Without such evidence, a total that is short enough
+ * to be miscounted is credible only if it gives a round interval.
  *
  * @param statistics the line after the summary
  * @param commandMs the interval in the command, or NaN

@@ -76,6 +76,10 @@ export function unrecordedStretch(experiment: Experiment): number {
   return factorFor(experiment, electionMs(experiment));
 }
 
+/**
+ * Returns the smallest whole factor at which a vote request lasts `ENOUGH_ABSORBED_MS`, unless the trial's length or
+ * `MAX_STRETCH` allows only less. A trial of 250 ms allows a factor of 6, and one of a second allows 3.
+ */
 function factorFor(experiment: Experiment, electedMs: number): number {
   if (experiment.fast !== true || whyNotStretched(experiment) !== null) return 1;
   const { faultMs, commandMs } = trialWaits(experiment);

@@ -93,6 +93,7 @@ function allowedP99(range: JudgedRange, rival: JudgedRange): number {
   return rival.isFragile && !range.isFragile ? BEYOND_FRAGILE : SAME_P99;
 }
 
+/** Whether the lower bound of a range's p99 lies above the rival's interval, and beyond the allowed multiple. */
 function isSlower(range: JudgedRange, rival: JudgedRange): boolean {
   const { low } = range.p99;
   return low > rival.p99.high && low > allowedP99(range, rival) * rival.p99.value;

@@ -85,7 +85,12 @@ function isWorthIt(current: JudgedRange, rival: JudgedRange, bound: 'value' | 'l
   );
 }
 
-/** @param base the range of the sweep's base, which stands for the current one */
+/**
+ * Of ranges that tie, returns the widest with nearly the lowest p99. The base's range is kept if it is among them and
+ * the widest is not clearly better.
+ *
+ * @param base the range of the sweep's base, which stands for the current one
+ */
 function preferredAmong(line: readonly JudgedCell[], base: Timeouts): PreferredCell | null {
   const verdict = judgeRanges(line);
   const widest = chosenRange(verdict);

@@ -25,6 +25,7 @@ interface File extends Part, ServerMarks {
 
 type ServerFiles = [File, ...File[]];
 
+/** Matches the name of a file that applies to every server, even if the paste does not show a server loading it. */
 const FOR_ALL_HOSTS = /(?<![a-z])(?:common|shared)(?![a-z])/i;
 /** Matches the options of a file that tell a server from a client. */
 const ROLE =
