@@ -1,6 +1,7 @@
 // @module-tag slow
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import {
   asFiles,
   findingsOf,
@@ -232,6 +233,7 @@ it('a truncated .gz file is read up to the cut and reported as truncated', async
 describe('diagnose rejects', () => {
   it.each([
     ['an empty file', '', /a.log is empty/],
+    ['the lab’s own CSV', TRIALS_HEADER, /^No log could be read\. Raft Lab’s own exports are not read/],
     [
       'another program that logs with zap',
       '{"level":"info","ts":"2026-03-03T10:00:00Z","caller":"main.go:1","msg":"up"}',

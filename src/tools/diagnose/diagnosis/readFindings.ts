@@ -56,7 +56,7 @@ export async function readFindings(
   }
 
   const [chosen, ...others] = bySystem(files.flatMap(({ streams }) => streams));
-  if (chosen === undefined) throw unknownFormat(files);
+  if (chosen === undefined) throw unknownFormat(files, skipped.length);
   const [system, streams] = chosen;
   const used = new Set(streams);
   const understoodIn = (file: LogFile): number =>

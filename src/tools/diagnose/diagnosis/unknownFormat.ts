@@ -43,7 +43,8 @@ const POINTERS: readonly (readonly [Pick<RegExp, 'test'>, string])[] = [
   ],
 ];
 
-export function unknownFormat(files: readonly LogFile[]): LabError {
+/** @param ownExports the number of further files, which Raft Lab wrote */
+export function unknownFormat(files: readonly LogFile[], ownExports: number): LabError {
   const [first] = files;
   const lines = files.reduce((sum, file) => sum + file.lines, 0);
   const subject = files.length === 1 && first !== undefined ? plainLine(first.name) : 'The input';
@@ -57,11 +58,12 @@ export function unknownFormat(files: readonly LogFile[]): LabError {
   const sentences = [
     lines > 0
       ? `${subject} has no log in a known format.`
-      : damaged.length > 0
+      : damaged.length + ownExports > 0
         ? 'No log could be read.'
         : `${subject} is empty.`,
     ...damaged.slice(0, DAMAGED_NAMED),
     damaged.length > DAMAGED_NAMED ? `In all, ${damaged.length} files could not be read.` : undefined,
+    ownExports > 0 ? 'Raft Lab’s own exports are not read as logs.' : undefined,
     pointer?.[1],
     lookalike &&
       `Some lines look like those of ${lookalike.name}, but other programs write similar lines: include more of the log, with its Raft lines.`,
