@@ -71,7 +71,7 @@ function incompleteInWords({ incomplete, violations }: SafetyReport): string[] {
   if (open.length === 0) return [];
   const names = inSeries(open.map((property) => PROPERTIES[property].name));
   return [
-    `${names} could not be decided: the events that would decide it are missing or too far apart. See docs/safety.md.`,
+    `${names} could not be decided: the events that would decide it are missing or too far apart. See “Safety checks” in the manual (F1 in the app).`,
   ];
 }
 

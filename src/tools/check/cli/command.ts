@@ -32,7 +32,7 @@ export const check = command({
     if (paths.length === 0)
       throw new LabError(
         'bad-argument',
-        'Specify the trace or Jepsen history to check, or - for standard input. docs/traces.md describes the formats.',
+        'Specify the trace or Jepsen history to check, or - for standard input. For the formats, see “Check a trace” in the manual (F1 in the app).',
       );
     // Limit memory use: by default V8 lets the heap grow to four times the live data.
     setFlagsFromString('--heap-growing-percent=100');

@@ -11,7 +11,7 @@ export function listedScenarios({ scenarios, ownFolder }: ScenarioList): string 
   return [
     ...scenarios.filter((each) => !each.own).map(listed),
     ...(own.length === 0 ? [] : [`\n${colors.dim(`In ${plainLine(ownFolder)}:`)}`, ...own.map(listed)]),
-    `\n${colors.dim('Run one with raft-lab scenario NAME. To write your own, see docs/scenarios.md.')}`,
+    `\n${colors.dim('Run one with raft-lab scenario NAME. To write your own, see “Scenarios” in the manual (F1 in the app).')}`,
   ].join('\n');
 }
 
