@@ -1,4 +1,5 @@
 import { caveatsInWords } from '../../shared/predict/caveatWords';
+import { inSentence } from '../../shared/settings/describe';
 import { cellInWords, experimentOfCell } from '../../shared/sweep/grid';
 import { preferredCells } from '../../shared/sweep/preferredCells';
 import type { SweepData } from '../../shared/sweep/sweepData';
@@ -10,6 +11,6 @@ export function sweepCaveats({ sweep, cells }: SweepData): string[] {
   const experiment = experimentOfCell(sweep, cell);
   if (experiment === null || sweep.axes.some(({ parameter }) => parameter === 'timerPhase')) return [];
   return caveatsInWords(rateCaveatsIn(experiment), experiment.cluster).map(
-    (sentence) => `${cellInWords(sweep.axes, cell)}. ${sentence}`,
+    (sentence) => `For ${inSentence(cellInWords(sweep.axes, cell))}: ${inSentence(sentence)}`,
   );
 }

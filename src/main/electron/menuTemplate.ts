@@ -98,7 +98,7 @@ export function menuTemplate(
       action('&Restart all crashed', 'restartAll', 'R'),
       action('Add a &node', 'addNode', 'N'),
       action('&Partition the leader from the rest', 'partitionLeader', 'P'),
-      action('Partition into &groups…', 'partition', 'G'),
+      action('Partition into si&des…', 'partition', 'G'),
       action('&Heal all', 'heal', 'H'),
       LINE,
       action('&Align timers (force a split vote)', 'alignTimers', 'A'),

@@ -132,7 +132,7 @@ export function recommendedSection(
   return section(
     {
       text: 'Recommended range',
-      detail: 'the best by p99 downtime and split votes, from twice the minimum',
+      detail: 'the best by p99 downtime and split votes, unless unstable or fragile',
     },
     found.length > 0
       ? [...found, ...text(gapsInWords(sweep, cells))]

@@ -155,8 +155,7 @@ export const ENVIRONMENT_SETTINGS = {
   }),
   extraEntries: setting('extraEntries', {
     label: 'Unequal logs',
-    about:
-      'Uncommitted entries beyond the common prefix, per server. The first number is the old leader’s on real nodes, and server A’s in a simulation.',
+    about: 'Uncommitted entries beyond the common prefix, per server. The first number is the old leader’s.',
     path: 'environment.extraEntries',
     given: true,
     example: 'equal,4:3:2:1:0',

@@ -79,7 +79,7 @@ function recommendedLook(sweep: Sweep, cells: readonly (SweepCell | null)[], alo
   return {
     cells: new Map(preferred.map(({ cell, isCertain }) => [cell, isCertain])),
     name: 'recommended range',
-    sentence: `${outlined(sweep.axes, along)}: the recommended range, the best by p99 downtime and split votes among the stable ones that end at twice their minimum or later${chance}.`,
+    sentence: `${outlined(sweep.axes, along)}: the recommended range, the best by p99 downtime and split votes among those that are neither unstable nor fragile${chance}.`,
   };
 }
 

@@ -6,7 +6,7 @@ import { electionsSeen, respondingMembers } from './watchAdvice';
 import type { TimedEvent, Watched, WatchedEndpoint } from './watchEtcd';
 
 export const UNWATCHED_MEMBERS =
-  'List all members in --endpoints, or use --cluster: the loss of an unwatched leader is seen one election timeout late.';
+  'List all members in --endpoints, or use --cluster: the loss of an unwatched leader is seen one or two election timeouts late.';
 
 export function entryOfEvent(event: TimedEvent): WatchEntry {
   const member = event.leader === UNKNOWN_LEADER ? 'an unidentified member' : event.leader;

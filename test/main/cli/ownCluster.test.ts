@@ -56,6 +56,11 @@ describe('the line on jitter', () => {
     expect(await readFile(join(runFolder, 'report.html'), 'utf8')).toMatch(LINE);
   });
 
+  it('names the cell of a sweep that it is about', async () => {
+    const { err } = await raftLab('sweep --engine simulation --latency 15 --trials 20 --vary nodes=3,9');
+    expect(err).toContain('For nodes 9: a constant latency is the best case');
+  });
+
   it.each([
     '--nodes 3 --latency 15',
     '--latency 15',
