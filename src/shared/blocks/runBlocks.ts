@@ -2,7 +2,6 @@ import type { QuantileInterval } from '../basics/estimates';
 import { boundsInWords, capitalised, count, plural } from '../basics/format';
 import { machineFacts } from '../delays/machineDelays';
 import type { Experiment } from '../experiment/experiment';
-import { whyNoSplitRate } from '../experiment/experimentKinds';
 import { skippedFaultsInWords } from '../experiment/skippedFaults';
 import { addedDelayInWords, addedDelayOf } from '../predict/addedDelay';
 import { adviceOnDifference, type Agreement, type RunAgreement, type Verdict } from '../predict/agreement';
@@ -12,7 +11,7 @@ import { cappedLoadInWords, caveatsInWords } from '../predict/caveatWords';
 import type { RateCaveats } from '../predict/rateCaveats';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
-import { hasHeadlineRate, tooFewInWords } from '../results/headlineRate';
+import { whyNoRate } from '../results/headlineRate';
 import { surprisesIn } from '../results/surprises';
 import { furtherMetricsOf } from '../results/metrics';
 import { missedPrecisionInWords } from '../results/missedPrecision';
@@ -97,8 +96,7 @@ export function caveatBlocks(experiment: Experiment | null, summary: RunSummary)
 
 function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
   const { splitVoteRate, firstTermSplitRate, failedTerms, termsUsed } = summary;
-  const whyNot =
-    whyNoSplitRate(experiment.kind) ?? (hasHeadlineRate(summary) ? null : tooFewInWords(summary));
+  const whyNot = whyNoRate(experiment.kind, summary);
   const predicted = agreement?.predicted.splitVoteRate ?? null;
   const added = addedDelayOf(experiment, summary);
   const beside =

@@ -7,12 +7,13 @@ import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { runReportPage } from '../../../src/lab/report/runPage';
 import { readRunReport } from '../../../src/lab/report/runReport';
 import { exportRun, exportTogether } from '../../../src/lab/runs/exportRun';
-import { loadRun } from '../../../src/lab/runs/library';
+import { loadRun, runInfo } from '../../../src/lab/runs/library';
 import { openRun } from '../../../src/lab/runs/openRun';
 import { poolTrials } from '../../../src/lab/runs/pool';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { RunLog } from '../../../src/lab/runs/runLog';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { runLine } from '../../../src/main/cli/printed/library';
 import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -88,7 +89,7 @@ it.each([
   ['no rate for a handful of trials before a stop', 19, true, false],
   ['the rate of a longer stopped run', 20, true, true],
   ['the rate of a small run that was completed', 10, false, true],
-])('the terminal and the report state %s', async (_, trials, isStopped, hasRate) => {
+])('the terminal, the list of runs and the report state %s', async (_, trials, isStopped, hasRate) => {
   const { summary, file, runsFolder, runId } = await stored(1, trials, undefined, isStopped);
   const report = await readRunReport(runsFolder, runId, computePrediction, () => ({}));
   for (const shown of [summaryAsText(summary, file.experiment), runReportPage(report)]) {
@@ -96,5 +97,6 @@ it.each([
     expect(new RegExp(`% · \\d+ of ${trials}\\b`).test(shown)).toBe(hasRate);
     expect(shown.includes('1 trial was unfinished')).toBe(isStopped);
   }
+  expect(runLine(await runInfo(runsFolder, runId)).includes('split votes n/a')).toBe(!hasRate);
   expect(summaryAsJson(summary)['unfinished']).toBe(isStopped ? 1 : undefined);
 });

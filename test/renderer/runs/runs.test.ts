@@ -47,11 +47,17 @@ describe('stored runs', () => {
     expect(useRunsStore().opened?.info.name).toBe('Narrow');
   });
 
-  it('show n/a for split votes, with the reason, if their trials need no election', async () => {
+  it.each([
+    ['their trials need no election', { kind: 'steady' }, {}, 'There is no split-vote rate'],
+    ['they were stopped after a few trials', {}, { unfinished: 1 }, 'a rate needs 20'],
+  ])('show n/a for split votes, with the reason, if %s', async (_, experiment, summary, reason) => {
     await twoRuns();
     const { runs } = opened().lab;
     const wide = runs.find(({ name }) => name === 'Wide')!;
-    Object.assign(wide, { experiment: { ...wide.experiment, kind: 'steady' } });
+    Object.assign(wide, {
+      experiment: { ...wide.experiment, ...experiment },
+      summary: { ...wide.summary, ...summary },
+    });
     await click(opened().button('Refresh'));
     const splitsOf = (name: string) =>
       [...document.querySelectorAll('tbody tr')]
@@ -61,7 +67,7 @@ describe('stored runs', () => {
     expect(splitsOf('Wide').textContent).toBe('n/a');
     splitsOf('Wide').dispatchEvent(new FocusEvent('focus'));
     await settle();
-    expect(opened().text()).toContain('There is no split-vote rate');
+    expect(opened().text()).toContain(reason);
     await click(opened().button('split votes'));
     expect(names().at(-1)).toBe('Wide');
   });

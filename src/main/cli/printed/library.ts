@@ -1,7 +1,6 @@
 import { interval, percent, UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { RunInfo } from '../../../shared/results/runs/run';
-import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { axisLook } from '../../../shared/sweep/readings';
@@ -9,6 +8,7 @@ import { progressInWords } from '../../../shared/sweep/sweepList';
 import { settingsLine } from './measure';
 import { decimal } from '../../../shared/blocks/cells';
 import type { Labelled } from '../../../shared/results/labels';
+import { whyNoRate } from '../../../shared/results/headlineRate';
 import { inexactSettingsInWords, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
 import { colors } from '../../../terminal/io/colours';
 
@@ -29,7 +29,7 @@ export function runLine(info: RunInfo): string {
   const { splitVoteRate } = summary ?? {};
   const p50Ms = summary?.downtimeMs.p50 ?? null;
   const split =
-    splitVoteRate?.value == null || !KIND_TRAITS[experiment.kind].elects
+    splitVoteRate?.value == null || whyNoRate(experiment.kind, summary) !== null
       ? UNKNOWN
       : `${percent(splitVoteRate.value)} (${interval(splitVoteRate)})`;
   return [

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { RunInfo } from '../../../shared/results/runs/run';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import { linksInWords } from '../../../shared/delays/placesText';
-import { KIND_TRAITS, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
+import { whyNoRate } from '../../../shared/results/headlineRate';
 import { hasUnknownLinks, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../../basics/format';
@@ -26,6 +26,8 @@ function summaryOf(run: RunInfo): RunSummary | null {
   if (now?.runId !== run.runId) return run.summary;
   return now.done === 0 ? null : now.summary;
 }
+
+const whyNoRateOf = (run: RunInfo): string | null => whyNoRate(run.experiment.kind, summaryOf(run));
 
 function trialsOf(run: RunInfo): string {
   const planned = knownPlannedTrials(run);
@@ -58,7 +60,7 @@ function cellsOf(run: RunInfo): readonly string[] {
     run.damage?.settings === 'lost' ? UNKNOWN : `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
     latencyOf(run),
     trialsOf(run),
-    summary === null || !KIND_TRAITS[experiment.kind].elects
+    summary === null || whyNoRateOf(run) !== null
       ? UNKNOWN
       : `${percent(summary.splitVoteRate.value)} · ${interval(summary.splitVoteRate)}`,
     duration(summary?.downtimeMs.p50 ?? null),
@@ -99,10 +101,7 @@ function marksOf({ runId, experiment, imported, damage }: RunInfo): readonly str
       :key="i"
       :class="{ started: i === STARTED, latency: i === LATENCY }"
     >
-      <UiTip
-        v-if="i === SPLITS && !KIND_TRAITS[run.experiment.kind].elects"
-        :text="whyNoSplitRate(run.experiment.kind) ?? ''"
-      >
+      <UiTip v-if="i === SPLITS && whyNoRateOf(run) !== null" :text="whyNoRateOf(run) ?? ''">
         <span class="cell" tabindex="0">{{ cell }}</span>
       </UiTip>
       <span

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { KIND_TRAITS } from '../../experiment/experimentKinds';
+import { whyNoRate } from '../headlineRate';
 import type { RunHead, RunInfo } from './run';
 
 export const sortOrderSchema = z.strictObject({
@@ -23,7 +23,7 @@ export function needsFigures(by: SortKey): by is keyof Figures {
 export function figuresOf(run: RunInfo | null): Figures | null {
   if (!run?.summary) return null;
   const { trials, splitVoteRate, downtimeMs } = run.summary;
-  const split = KIND_TRAITS[run.experiment.kind].elects ? splitVoteRate.value : null;
+  const split = whyNoRate(run.experiment.kind, run.summary) === null ? splitVoteRate.value : null;
   return { trials, split, p50: downtimeMs.p50, p99: downtimeMs.p99 };
 }
 
