@@ -194,7 +194,7 @@ function exchangeInWords(
   { nameOf, badDayMsOf }: Context,
 ): string {
   if (!isTradeOff)
-    return `${nameOf(fewestSplits)} splits fewer votes than ${nameOf(fastest)}, for ${costOf(fewestSplits, fastest)}. More trials may show which is better.`;
+    return `So far, ${nameOf(fewestSplits)} split fewer votes than ${nameOf(fastest)}, for ${costOf(fewestSplits, fastest)}. More trials may show which is better.`;
   const ownMs = badDayMsOf?.(fewestSplits) ?? Infinity;
   const suitsBadDays = tied.every((range) => range === fewestSplits || ownMs < (badDayMsOf?.(range) ?? 0));
   const gain = isPredictedSlower(fewestSplits, fastest)

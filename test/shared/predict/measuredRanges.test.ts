@@ -245,7 +245,7 @@ it.each([
   ],
   [
     [usual, range(150, 500, 0.025, 455, { p50: 256 })],
-    'No clear best yet. 150–500 ms splits fewer votes than 150–300 ms, for a median 26 ms longer. More trials may show which is better. The prediction favours 150–500 ms.',
+    'No clear best yet. So far, 150–500 ms split fewer votes than 150–300 ms, for a median 26 ms longer. More trials may show which is better. The prediction favours 150–500 ms.',
   ],
   [
     [range(150, 300, 0.08, 520), range(150, 350, 0.05, 450), range(150, 500, 0.01, 500)],
