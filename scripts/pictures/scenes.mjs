@@ -35,6 +35,35 @@ async function compareRanges(page) {
     throw new SetupError('By chance, the comparison ended in a trade-off. Take this picture again.');
 }
 
+/** The accessible names of Live's panels, in the order of the list in docs/live.md. */
+const LIVE_PANELS = [
+  'Cluster settings',
+  'Split-vote rate',
+  'Downtime',
+  'Comparison',
+  'The cluster',
+  'Terms and commits',
+];
+
+const NUMBER_STYLE =
+  'position: fixed; z-index: 99; width: 22px; translate: -50% -50%; border-radius: 50%; background: #17191f; color: white; font-weight: 650; line-height: 22px; text-align: center';
+
+/** Draws a number on the upper left corner of each of Live's panels. @param {Page} page */
+async function numberPanels(page) {
+  for (const [i, name] of LIVE_PANELS.entries()) {
+    await page.getByRole('region', { name, exact: true }).evaluate(
+      (panel, { number, style }) => {
+        const { left, top } = panel.getBoundingClientRect();
+        const label = panel.ownerDocument.createElement('div');
+        label.textContent = String(number);
+        label.style.cssText = `${style}; left: ${left}px; top: ${top + 2}px`;
+        panel.ownerDocument.body.append(label);
+      },
+      { number: i + 1, style: NUMBER_STYLE },
+    );
+  }
+}
+
 /** Makes up the output of ping for a link whose round trips begin at `leastMs` and have a short tail. @param {number} leastMs */
 function pingFile(leastMs) {
   const replies = Array.from({ length: 600 }, (_, i) => {
@@ -56,6 +85,7 @@ export const SCENES = {
     // Crash, restart, partition and heal.
     await pressInTurn(page, { k: 4, r: 4, p: 5, h: 3 });
     await page.getByText('5 processes on loopback UDP').waitFor();
+    await numberPanels(page);
   },
   'own-cluster': async (page) => {
     await enter(page, 'Nodes', 3);
