@@ -1,4 +1,4 @@
-# Installers of the window: `npm run package`. docs/releases.md explains them.
+# Installers of the window: `npm run package`. RELEASING.md explains them.
 appId: raft-lab.desktop
 productName: Raft Lab
 copyright: MIT licence
