@@ -1,60 +1,45 @@
 // @module-tag slow
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { folderForSuite } from '../../folders';
 import { fixturePath } from '../../testData';
 import { raftLab, type Said } from './raftLab';
 
+/** test/fixtures/README.md describes the format of the cases. */
+
 const patterns = z.array(z.string().transform((text) => new RegExp(text, 'i'))).default([]);
-/** The exit code, and what the output must and must not match. */
 const outcome = z.strictObject({ code: z.int().default(0), shows: patterns, hides: patterns });
-/** In `args`, `{FILE}` stands for a file's path and `<FILE>` for its text. `or` is a second correct outcome. */
 const sampleCase = outcome.extend({ name: z.string(), args: z.array(z.string()), or: outcome.optional() });
-const SETS = [
-  'inputs',
-  'traces',
-  'pastes',
-  'settings',
-  'answers',
-  'archives',
-  'causes',
-  'questions',
-  'excerpts',
-  'verdicts',
-  'clusters',
-  'members',
-  'production',
-  'networks',
-  'first-steps',
-  'evidence',
-  'hosts',
-  'deployments',
-  'remedies',
-  'field',
-];
-const CASES = SETS.flatMap((set) => {
-  const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
-  return cases.map((each) => ({ ...each, set }));
-});
+
+const COMMANDS = readdirSync(fixturePath('')).filter((name) => existsSync(fixturePath(`${name}/cases.json`)));
+if (COMMANDS.length === 0) throw new Error('No folder of test/fixtures has a cases.json.');
 
 const folder = folderForSuite();
+const fixtures = join(folder, 'fixtures');
 
 beforeAll(async () => {
-  for (const set of SETS) await cp(fixturePath(set), join(folder, set), { recursive: true });
-  vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'inputs', 'runs'));
+  await cp(fixturePath(''), fixtures, {
+    recursive: true,
+    filter: (path) => path !== fixturePath('released'),
+  });
 });
 
 afterAll(() => {
   vi.unstubAllEnvs();
 });
 
-function expand(word: string, set: string): string {
+function casesOf(command: string) {
+  const cases = JSON.parse(readFileSync(fixturePath(`${command}/cases.json`), 'utf8'));
+  return z.array(sampleCase).min(1).parse(cases);
+}
+
+function expand(word: string, command: string): string {
   return word
-    .replace(/\{([^}]+)\}/g, (_, name: string) => join(folder, set, name))
-    .replace(/<([^>]+)>/g, (_, name: string) => readFileSync(join(folder, set, name), 'utf8'));
+    .replace(/\{([^}]+)\}/g, (_, name: string) => join(fixtures, command, name))
+    .replace(/<([^>]+)>/g, (_, name: string) => readFileSync(join(fixtures, command, name), 'utf8'));
 }
 
 function mismatches({ code, out, err }: Said, expected: z.infer<typeof outcome>): string[] {
@@ -66,8 +51,20 @@ function mismatches({ code, out, err }: Said, expected: z.infer<typeof outcome>)
   ];
 }
 
-it.each(CASES.map((each) => [each.name, each] as const))('%s', async (_, { args, or, set, ...expected }) => {
-  const said = await raftLab('', ...args.map((word) => expand(word, set)));
-  const accepted = or !== undefined && mismatches(said, or).length === 0 ? or : expected;
-  expect(mismatches(said, accepted), said.out + said.err).toEqual([]);
+describe.each(COMMANDS)('%s', (command) => {
+  beforeAll(async () => {
+    const runs = join(folder, command, 'runs');
+    await cp(fixturePath('inputs/runs'), runs, { recursive: true });
+    vi.stubEnv('RAFT_LAB_RUNS', runs);
+  });
+
+  it.each(casesOf(command).map((each) => [each.name, each] as const))(
+    '%s',
+    async (_, { args, or, ...expected }) => {
+      expect(args[0]).toBe(command);
+      const said = await raftLab('', ...args.map((word) => expand(word, command)));
+      const accepted = or !== undefined && mismatches(said, or).length === 0 ? or : expected;
+      expect(mismatches(said, accepted), said.out + said.err).toEqual([]);
+    },
+  );
 });
