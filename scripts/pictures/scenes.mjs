@@ -151,7 +151,7 @@ export const SCENES = {
   },
   diagnose: async (page) => {
     await press(page, 'Diagnose');
-    const folder = join(ROOT, 'test/fixtures/incidents/etcd-17');
+    const folder = join(ROOT, 'test/fixtures/diagnose/incidents/etcd/etcd-17');
     const logs = readdirSync(folder).filter((name) => name.endsWith('.log'));
     await page.getByLabel('Log files').setInputFiles(logs.map((name) => join(folder, name)));
     await page.getByRole('region', { name: 'What happened' }).waitFor();

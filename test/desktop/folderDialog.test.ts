@@ -8,7 +8,7 @@ it('Diagnose opens a folder in a dialog of its own, ignores a cancel, and lets n
   const folder = AppFolder.forTest();
   // Chromium's blocklist for `showDirectoryPicker` includes the profile.
   const logs = join(folder.profile, 'members');
-  await cp(join(import.meta.dirname, '../fixtures/incidents/etcd-17'), join(logs, 'etcd'), {
+  await cp(join(import.meta.dirname, '../fixtures/diagnose/incidents/etcd/etcd-17'), join(logs, 'etcd'), {
     recursive: true,
   });
   const log = join(logs, 'etcd/m1.log');

@@ -13,7 +13,7 @@ import { setUpWindow } from './setUp';
 import { ARTIFACTS, QUIET } from './support';
 
 /** The Diagnose screen on the built lab, whose thread reads the logs. The tests follow each other. */
-const SLOW_DISK = fileURLToPath(new URL('../fixtures/incidents/etcd-17', import.meta.url));
+const SLOW_DISK = fileURLToPath(new URL('../fixtures/diagnose/incidents/etcd/etcd-17', import.meta.url));
 
 let window: LabWindow;
 let page: Page;
@@ -130,7 +130,7 @@ it('Diagnose reads every line of a multi-chunk log and of a compressed log', asy
 
 it('Diagnose shows the remedy for a cause stated in the log, then the lines that state it', async () => {
   await window.button('Remove all').click();
-  await drop(fileURLToPath(new URL('../fixtures/stated/etcd-expired', import.meta.url)));
+  await drop(fileURLToPath(new URL('../fixtures/diagnose/stated-causes/etcd-expired', import.meta.url)));
   await region('What to do')
     .getByText(/^Check the dates of the peer/)
     .waitFor();

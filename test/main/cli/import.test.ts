@@ -72,7 +72,7 @@ it.each([
     { engine: 'simulation', outcome: 'recovered', pre_vote: 'false', check_quorum: 'false', loss: '0' },
   ],
   [
-    'diagnose test/fixtures/incidents/etcd-17 --csv',
+    'diagnose test/fixtures/diagnose/incidents/etcd/etcd-17 --csv',
     /elections in a diagnosis/,
     { raft_lab_version: VERSION },
   ],

@@ -60,7 +60,7 @@ export async function jsonSamples(folder: string): Promise<Map<string, string>> 
   await sample('sweeps');
   await sample('predict --latency 15 --trials 1000');
   await sample('advise --for etcd --nodes 3 --elections-per-day 12');
-  const incident = 'test/fixtures/incidents/etcd-17';
+  const incident = 'test/fixtures/diagnose/incidents/etcd/etcd-17';
   await sample(
     'diagnose',
     ...readdirSync(incident)

@@ -28,7 +28,7 @@ it.each([
     ({ name, logs }) => [name, asFiles(logs)] as const,
   ),
   ['a restart without a majority', asFiles(logsIn('deployments'))],
-  ['a brief excerpt of moved servers', secondHalf(logsIn('moved/consul-all-moved'))],
+  ['a brief excerpt of moved servers', secondHalf(logsIn('diagnose/moved-servers/consul-all-moved'))],
 ])('adding a log erases no outage: %s', async (_name, logs) => {
   const files = Object.entries(logs);
   /** The number of outages in each set of files, by its bit mask. */

@@ -13,7 +13,7 @@ import { copyRun } from '../../lab/runs/copiedRuns';
 import { needs } from '../../needs';
 
 const incident = (name: string): string =>
-  fileURLToPath(new URL(`../../fixtures/incidents/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../fixtures/diagnose/incidents/etcd/${name}`, import.meta.url));
 const SLOW_DISK = incident('etcd-17');
 const logOf = (member: string): Buffer => readFileSync(join(SLOW_DISK, `${member}.log`));
 

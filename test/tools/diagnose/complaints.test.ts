@@ -78,10 +78,10 @@ it('a tally stays bounded, and keeps a rare stated cause and the count of a freq
 
 describe('for a real cluster whose logs state its fault', () => {
   const family = (id) => id.replace(/^(certificate|removed)-.*/, '$1');
-  it.each(readdirSync(fixturePath('stated')))(
+  it.each(readdirSync(fixturePath('diagnose/stated-causes')))(
     '%s: the first two lines are the cause and its remedy',
     async (name) => {
-      const read = (file) => readFileSync(join(fixturePath('stated'), name, file), 'utf8');
+      const read = (file) => readFileSync(join(fixturePath('diagnose/stated-causes'), name, file), 'utf8');
       const diagnosis = await diagnosed(
         Object.fromEntries(['m1.log', 'm2.log', 'm3.log'].map((file) => [file, read(file)])),
       );

@@ -32,7 +32,7 @@ function connect(): Connection {
 const until = (check: () => unknown) => eventually(check);
 
 describe('a diagnosis', () => {
-  const INCIDENT = new URL('../../fixtures/incidents/etcd-01/', import.meta.url);
+  const INCIDENT = new URL('../../fixtures/diagnose/incidents/etcd/etcd-01/', import.meta.url);
   const logOf = (name: string): Promise<Buffer> => readFile(new URL(name, INCIDENT));
 
   async function diagnose(api: LabApi, files: Readonly<Record<string, Buffer>>) {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { readFindings } from '../../../src/tools/diagnose/diagnosis/readFindings';
 import type { Cause, Findings } from '../../../src/shared/diagnosis/findings';
+import { fixturePath } from '../../testData';
 
 /** By file name. */
 export type Logs = Readonly<Record<string, string | Uint8Array>>;
@@ -35,7 +36,7 @@ export interface Incident {
 }
 
 function incidentsIn(folder: string): Incident[] {
-  const root = join(import.meta.dirname, '../../fixtures', folder);
+  const root = fixturePath(`diagnose/${folder}`);
   return readdirSync(root).map((name) => {
     const read = (file: string): string => readFileSync(join(root, name, file), 'utf8');
     const truth = JSON.parse(read('truth.json')) as Incident['truth'] & Pick<Incident, 'cause'>;
@@ -45,12 +46,16 @@ function incidentsIn(folder: string): Incident[] {
   });
 }
 
+const RECORDED = readdirSync(fixturePath('diagnose/incidents')).flatMap((system) =>
+  incidentsIn(`incidents/${system}`),
+);
+
 /** etcd 3.4, Consul and Vault, with every won term. */
-export const INCIDENTS = incidentsIn('incidents');
+export const INCIDENTS = RECORDED.filter(({ truth }) => truth.leaders && !truth.elections);
 /** etcd 3.4 and 3.5, NATS and OVSDB, with the leaders before and after. */
-export const MORE_INCIDENTS = incidentsIn('moreIncidents');
+export const MORE_INCIDENTS = RECORDED.filter(({ truth }) => !truth.leaders && !truth.elections);
 /** Nomad, Vault and etcd 3.5, with several faults each and the cause of every election. */
-export const HARD_INCIDENTS = incidentsIn('hardIncidents');
+export const HARD_INCIDENTS = RECORDED.filter(({ truth }) => truth.elections);
 /** etcd 3.4 without a majority for over a minute, until one member restarts. */
 export const OUTAGES = incidentsIn('outages');
 export const ALL_INCIDENTS = [...INCIDENTS, ...MORE_INCIDENTS];

@@ -6,8 +6,8 @@ import { linesOf } from './incidents';
 import { A, at, consul, etcd, told } from './told';
 
 const recorded = (name: string): string[][] =>
-  readdirSync(fixturePath(`moved/${name}`)).map((file) =>
-    linesOf(readFileSync(fixturePath(`moved/${name}/${file}`), 'utf8')),
+  readdirSync(fixturePath(`diagnose/moved-servers/${name}`)).map((file) =>
+    linesOf(readFileSync(fixturePath(`diagnose/moved-servers/${name}/${file}`), 'utf8')),
   );
 const sinceRestart = (lines: string[]): string[] =>
   lines.slice(

@@ -417,7 +417,7 @@ describe('on recorded logs, the matcher for stated causes', () => {
     },
   );
 
-  const root = join(import.meta.dirname, '../../fixtures/stated');
+  const root = join(import.meta.dirname, '../../fixtures/diagnose/stated-causes');
   /** The other end of the same fault, or its next stage. */
   const ALSO: Readonly<Record<string, string>> = {
     'removed-self': 'removed',

@@ -284,7 +284,7 @@ it.each(['etcd35-crash', 'etcd-five-crash', 'etcd-quorum-lost-61s'])(
 );
 
 describe('NATS’s lame duck mode', () => {
-  const lines = sample('lameDuck/m1.log');
+  const lines = sample('diagnose/lame-duck/m1.log');
   const excerpt = lines.slice(lines.findIndex((line) => line.includes('lame duck')));
 
   it.each([
