@@ -140,7 +140,7 @@ export const NEW_SETTINGS = {
 };
 
 const BORROWED = {
-  'inputs/excerpt.log': 'causes/consul-twice.log',
+  'inputs/excerpt.log': 'diagnose/excerpts/consul/consul-twice.log',
   'inputs/fio.json': 'inputs/fio.json',
   'inputs/units.txt': 'hosts/units.txt',
   'logs/m1.log': 'diagnose/incidents/etcd/etcd-17/m1.log',

@@ -18,8 +18,8 @@ beforeAll(async () => {
 const advise = (file) => ['advise', '--for', 'etcd', '--present', fixturePath(`inputs/${file}`)];
 
 it.each([
-  ['zip', ['diagnose', fixturePath('pastes/etcd-17.zip')], /fsync/],
-  ['tar.gz', ['diagnose', fixturePath('pastes/consul-03-after-rotation.tar.gz')], /1 election/],
+  ['zip', ['diagnose', fixturePath('diagnose/archives/etcd-17.zip')], /fsync/],
+  ['tar.gz', ['diagnose', fixturePath('diagnose/archives/consul-03-after-rotation.tar.gz')], /1 election/],
   ['EDN', ['check', 'history.edn'], /Linearizability +holds/],
   ['TOML', advise('pd.toml'), /Current.*\b3000 ms/],
   ['YAML', advise('kubeadm-v1beta4.yaml'), /Current.*\b5000 ms/],

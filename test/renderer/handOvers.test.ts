@@ -153,7 +153,7 @@ it.each([
 
 it('Open in Advisor asks the diagnosis’s question, with the period of its observation until a rate is typed', async () => {
   await live();
-  const read = (name) => readFileSync(`test/fixtures/causes/one-hour/${name}`, 'utf8');
+  const read = (name) => readFileSync(`test/fixtures/diagnose/bundles/one-hour/${name}`, 'utf8');
   const logs = Object.fromEntries(['m1.log', 'm2.log', 'm3.log'].map((name) => [name, read(name)]));
   const diagnosis = diagnosisOf(await findingsOf(logs), [{ name: 'ping.txt', text: read('ping.txt') }]);
   const { environment, evidence, pauseMs } = diagnosis.remedy.advice!.request;

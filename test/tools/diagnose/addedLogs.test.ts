@@ -27,7 +27,7 @@ it.each([
   ...[...ALL_INCIDENTS, ...HARD_INCIDENTS, ...OUTAGES].map(
     ({ name, logs }) => [name, asFiles(logs)] as const,
   ),
-  ['a restart without a majority', asFiles(logsIn('deployments'))],
+  ['a restart without a majority', asFiles(logsIn('diagnose/bundles/restart-without-majority'))],
   ['a brief excerpt of moved servers', secondHalf(logsIn('diagnose/moved-servers/consul-all-moved'))],
 ])('adding a log erases no outage: %s', async (_name, logs) => {
   const files = Object.entries(logs);
@@ -42,7 +42,9 @@ it.each([
 });
 
 it('the log of a late new member alone does not make the cluster new', async () => {
-  const { elections } = await findingsOf(asFiles({ m2: logsIn('deployments')['m2'] }));
+  const { elections } = await findingsOf(
+    asFiles({ m2: logsIn('diagnose/bundles/restart-without-majority')['m2'] }),
+  );
   expect(elections).toMatchObject([
     { term: 29, explanation: expect.stringMatching(/^A new member started/) },
   ]);

@@ -11,7 +11,7 @@ import { fixturePath } from '../../testData';
 import { findingsOf, inShort, readLogs } from './incidents';
 
 const ELECTIONS = ['2:m1 startup', '3:m3 leader-stall'];
-const archive = (name: string) => readFileSync(fixturePath(`archives/${name}`));
+const archive = (name: string) => readFileSync(fixturePath(`diagnose/archives/${name}`));
 const log = (name: string) => readFileSync(fixturePath(`diagnose/incidents/etcd/etcd-17/${name}.log`));
 const LOGS = ['m1', 'm2', 'm3'].map((name) => [{ name: `${name}.log` }, log(name)] as const);
 const FILLER = [{ name: 'filler.txt' }, Buffer.from('x\n'.repeat(200_000))] as const;

@@ -13,7 +13,7 @@ import { diagnosisOf } from './findings';
 import { ALL_INCIDENTS, asFiles, findingsOf, HARD_INCIDENTS, incident } from './incidents';
 
 const diagnosed = async (files) => diagnosisOf(await findingsOf(files));
-const sample = (name) => readFileSync(fixturePath(`causes/${name}`), 'utf8');
+const sample = (name) => readFileSync(fixturePath(`diagnose/excerpts/${name}`), 'utf8');
 const at = (seconds) => new Date(Date.UTC(2025, 1, 11, 3) + 1000 * seconds).toISOString();
 const nomad = (seconds, level, message) => `${at(seconds)} [${level}] ${message}\n`;
 const lines = (length, make) => Array.from({ length }, (_, place) => make(place)).join('');
@@ -104,7 +104,7 @@ it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
 );
 
 describe('a cause stated in the logs', () => {
-  const gap = sample('nomad-three-gaps.log').split('\n').slice(0, 10).join('\n');
+  const gap = sample('nomad/nomad-three-gaps.log').split('\n').slice(0, 10).join('\n');
 
   it('just before a gap in contact replaces the advice to raise the timeout', async () => {
     expect((await diagnosed({ log: gap })).remedy.change).not.toBeNull();
@@ -168,12 +168,12 @@ describe('a log message that matches no rule', () => {
 
 it('a longer timeout is not advised for a gap in contact once elections keep failing', async () => {
   const again = '    2024/03/05 10:12:07 [WARN] raft: Election timeout reached, restarting election\n';
-  const { remedy } = await diagnosed({ log: sample('consul-short-gap.log') + again });
+  const { remedy } = await diagnosed({ log: sample('consul/consul-short-gap.log') + again });
   expect(remedy).toMatchObject({ change: null, headline: expect.stringContaining('No timeout helps') });
 });
 
 it('the same timeout is advised for a stall whether or not the logs show the next leader', async () => {
-  const paste = sample('etcd-late-leader.log');
+  const paste = sample('etcd/etcd-late-leader.log');
   const winner =
     '2024-11-12 02:10:10.300000 I | raft: raft.node: a1b2c3d4e5f60718 elected leader b2c3d4e5f6071829 at term 45\n';
   const [open, ended] = [await diagnosed({ paste }), await diagnosed({ paste: paste + winner })];
@@ -200,7 +200,7 @@ it.each([
 });
 
 it('a winner hours and many terms later is not explained by the earlier loss', async () => {
-  const { elections } = await findingsOf({ log: sample('etcd-two-excerpts.log') });
+  const { elections } = await findingsOf({ log: sample('etcd/etcd-two-excerpts.log') });
   expect(elections.at(-1)).toMatchObject({
     explanation: expect.stringContaining('leave out the 23 terms'),
     account: null,

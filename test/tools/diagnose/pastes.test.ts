@@ -1,6 +1,6 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
@@ -10,7 +10,7 @@ import { headlineOf } from '../../../src/shared/diagnosis/headline';
 import { diagnose } from '../../../src/tools/diagnose/remedy/diagnose';
 import { asFiles, findingsOf, incident, inShort, linesOf, type Logs } from './incidents';
 
-const paste = (name) => readFileSync(join(import.meta.dirname, '../../fixtures/pastes', name));
+const paste = (name) => readFileSync(join(import.meta.dirname, '../../fixtures/diagnose', name));
 const diagnosisOf = (files: Logs, given = {}) =>
   diagnose(
     Object.entries(files).map(([name, content]) => ({ name, chunks: Readable.from([Buffer.from(content)]) })),
@@ -18,21 +18,29 @@ const diagnosisOf = (files: Logs, given = {}) =>
   );
 
 it.each([
-  ['vault-deposed.log', /returned with a newer term and deposed the leader/, /PreVote/],
+  ['vault/vault-deposed.log', /returned with a newer term and deposed the leader/, /PreVote/],
   [
-    'nomad-lost-quorum.log',
+    'nomad/nomad-lost-quorum.log',
     /192.0.2.2:4647 and 192.0.2.3:4647 did not respond for 641 ms/,
     /^Raise the timeouts to raft_multiplier 5/,
   ],
-  ['ovn-grep.log', /^Terms rose by 13 in 2 min/, /log of the leader/],
-  ['k3s-fsync-only.log', /1 fsync of 8.1 s on box1/, /^Fix the disk of box1/],
-  ['k3s-peer-down.log', /b2c3d4e5f6071822 \(192.0.2.2:2380\) could not be reached/, /routes and firewall/],
-  ['nats-streams-paste.log', /^4 elections of a stream .*orders.*4 just after a stall/, /why mq-1 stalled/],
-  ['handover.log', /followed a planned handover/, /^No change is needed/],
-  ['ovn-one-server.log', /3 stalls/, /^A single server/],
-  ['paste-with-captions.md', /followed an fsync of 6.2 s on the leader/, /would not have happened/],
+  ['ovsdb/ovn-grep.log', /^Terms rose by 13 in 2 min/, /log of the leader/],
+  ['etcd/k3s-fsync-only.log', /1 fsync of 8.1 s on box1/, /^Fix the disk of box1/],
+  [
+    'etcd/k3s-peer-down.log',
+    /b2c3d4e5f6071822 \(192.0.2.2:2380\) could not be reached/,
+    /routes and firewall/,
+  ],
+  [
+    'nats/nats-streams-paste.log',
+    /^4 elections of a stream .*orders.*4 just after a stall/,
+    /why mq-1 stalled/,
+  ],
+  ['etcd/handover.log', /followed a planned handover/, /^No change is needed/],
+  ['ovsdb/ovn-one-server.log', /3 stalls/, /^A single server/],
+  ['etcd/paste-with-captions.md', /followed an fsync of 6.2 s on the leader/, /would not have happened/],
 ])('the diagnosis of %s begins with what happened and what to do', async (name, happened, toDo) => {
-  const diagnosis = await diagnosisOf({ [name]: paste(name) });
+  const diagnosis = await diagnosisOf({ [basename(name)]: paste(`excerpts/${name}`) });
   expect(headlineOf(diagnosis)).toMatch(happened);
   expect(diagnosis.remedy.headline).toMatch(toDo);
 });
@@ -51,7 +59,7 @@ it('a loss of quorum has a length and names the missing members, with and withou
 
 describe('the assumed settings', () => {
   it('use the heartbeat interval that the log shows', async () => {
-    const { remedy } = await diagnosisOf({ log: paste('etcd-heartbeat-500.log') });
+    const { remedy } = await diagnosisOf({ log: paste('excerpts/etcd/etcd-heartbeat-500.log') });
     expect(remedy.current!.setting.inShort).toMatch(/^election-timeout 5000 ms, heartbeat-interval 500 ms/);
   });
 
@@ -62,7 +70,7 @@ describe('the assumed settings', () => {
 
   it('discard a logged timeout once the heartbeat interval has changed', async () => {
     const later = `{"level":"warn","ts":"2026-03-04T10:00:00.000Z","caller":"etcdserver/raft.go:1","msg":"leader failed to send out heartbeat on time","heartbeat-interval":"1s","exceeded-duration":"0.7s"}`;
-    const { settings } = await findingsOf({ log: `${String(paste('handover.log'))}${later}` });
+    const { settings } = await findingsOf({ log: `${String(paste('excerpts/etcd/handover.log'))}${later}` });
     expect([settings.heartbeatMs, settings.electionTimeoutMs]).toEqual([1000, undefined]);
   });
 
@@ -105,7 +113,7 @@ describe('reading packaged logs:', () => {
         }),
       }),
     ],
-    ['a zip', () => ({ 'b.zip': paste('etcd-17.zip') })],
+    ['a zip', () => ({ 'b.zip': paste('archives/etcd-17.zip') })],
     ['JSON arrays', () => each((text) => JSON.stringify(records(text)))],
     [
       'the output of jq',
@@ -137,7 +145,7 @@ describe('reading packaged logs:', () => {
 
   it('two clusters whose members have the same names are rejected', async () => {
     const names = ['main-m1.log', 'events-m1.log'];
-    const both = Object.fromEntries(names.map((name) => [name, paste(`two-clusters/${name}`)]));
+    const both = Object.fromEntries(names.map((name) => [name, paste(`bundles/two-clusters/${name}`)]));
     await expect(findingsOf(both)).rejects.toThrow(/different clusters/);
   });
 });

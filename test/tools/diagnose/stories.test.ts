@@ -41,7 +41,7 @@ describe('a peer that answers', () => {
   });
 
   it('with vote requests of its own is a member', async () => {
-    const { members, step } = await told(sample('members/consul-rival.log'));
+    const { members, step } = await told(sample('diagnose/excerpts/consul/consul-rival.log'));
     expect(members.map(({ name }) => name)).toContain('192.0.2.32:8300');
     expect(step).toMatch(/^Start 192.0.2.33:8300.*192.0.2.32:8300, which is running/);
   });
@@ -180,11 +180,13 @@ it('several members that are cut off are named in the plural', async () => {
 });
 
 it('the time in which a member was stopped is no time without a leader', async () => {
-  expect((await told(sample('members/etcd-returning.log'))).elections[0]!.outage).toBeUndefined();
+  expect(
+    (await told(sample('diagnose/excerpts/etcd/etcd-returning.log'))).elections[0]!.outage,
+  ).toBeUndefined();
 });
 
 describe('etcd before 3.3', () => {
-  const lines = sample('members/etcd-old.log');
+  const lines = sample('diagnose/excerpts/etcd/etcd-old.log');
 
   it.each([
     ['the whole file', lines],
@@ -254,7 +256,7 @@ describe('a former leader', () => {
   });
 
   it('of NATS that reports its own loss has not crashed', async () => {
-    const { elections } = await told(sample('members/nats-captions.txt'));
+    const { elections } = await told(sample('diagnose/excerpts/nats/nats-captions.txt'));
     expect(elections[1]).toMatchObject({ previousLeader: 'bus-left', leader: 'bus-right' });
     expect(elections[1]!.candidates).not.toContain('crash');
   });

@@ -7,7 +7,7 @@ import { currentConfiguration } from '../../../src/tools/diagnose/remedy/current
 import { fixturePath } from '../../testData';
 import { ALL_INCIDENTS, asFiles, findingsOf, linesOf, timesOf, type Incident } from './incidents';
 
-const sample = (name: string): string => readFileSync(fixturePath(`causes/${name}`), 'utf8');
+const sample = (name: string): string => readFileSync(fixturePath(`diagnose/excerpts/${name}`), 'utf8');
 const timeAt = (seconds: number): string => new Date(Date.UTC(2026, 0, 5, 8) + 1000 * seconds).toISOString();
 const hashicorp = (module: string, seconds: number, message: string): string =>
   `${timeAt(seconds)} [WARN]  ${module}.raft: ${message}\n`;
@@ -17,7 +17,8 @@ const etcd = (seconds: number, message: string): string =>
 const campaign = (seconds: number): string => etcd(seconds, `${ID} is starting a new election at term 4`);
 
 describe('a gap in a log', () => {
-  const rotated = (name: string): Buffer => readFileSync(fixturePath(`causes/missing-rotation/${name}`));
+  const rotated = (name: string): Buffer =>
+    readFileSync(fixturePath(`diagnose/bundles/missing-rotation/${name}`));
   const others = { 'm1.log': rotated('m1.log'), 'm3.log': rotated('m3.log') };
   const [older, newer] = [String(gunzipSync(rotated('m2.log.2.gz'))), String(rotated('m2.log'))];
 
@@ -89,7 +90,7 @@ describe('a gap in a log', () => {
 
 describe('a period without a leader', () => {
   it('does not span two excerpts', async () => {
-    const { elections } = await findingsOf({ log: sample('etcd-two-excerpts.log') });
+    const { elections } = await findingsOf({ log: sample('etcd/etcd-two-excerpts.log') });
     expect(elections.map(({ leaderless }) => leaderless)).toEqual([null, null]);
   });
 
@@ -135,9 +136,9 @@ describe('the assumed setting', () => {
     etcd(0, `failed to send out heartbeat on time (exceeded the ${ms}ms timeout for 10ms)`);
 
   it.each([
-    ['a warning after 975 ms', sample('consul-short-lease.log'), /^raft_multiplier 1\b/],
-    ['a short gap', sample('consul-short-gap.log'), /^raft_multiplier 1\b/],
-    ['three short gaps', sample('nomad-three-gaps.log'), /^raft_multiplier 1\b/],
+    ['a warning after 975 ms', sample('consul/consul-short-lease.log'), /^raft_multiplier 1\b/],
+    ['a short gap', sample('consul/consul-short-gap.log'), /^raft_multiplier 1\b/],
+    ['three short gaps', sample('nomad/nomad-three-gaps.log'), /^raft_multiplier 1\b/],
     ['a warning after 1.4 s', silent('storage', '1.4s'), /^performance_multiplier 2\b/],
     ['a warning after 3.1 s', silent('storage', '3.1s'), /^performance_multiplier 5\b/],
     ['a warning too late for Nomad’s default', silent('nomad', '2.7s'), /^raft_multiplier 5\b/],

@@ -5,7 +5,7 @@ import { Sources } from '../../../src/tools/diagnose/logs/sources';
 import { fixturePath } from '../../testData';
 import { findingsOf, incident, type Logs } from './incidents';
 
-const sample = (name: string): string => readFileSync(fixturePath(`causes/${name}`), 'utf8');
+const sample = (name: string): string => readFileSync(fixturePath(`diagnose/excerpts/${name}`), 'utf8');
 const vault = (second: number, message: string): string =>
   `2025-10-14T19:31:0${second}.000Z [WARN]  storage.raft: ${message}\n`;
 
@@ -55,7 +55,7 @@ describe('member identification', () => {
 });
 
 describe('a member counts as having a log if its lines appear', () => {
-  const captioned = sample('vault-captions.txt');
+  const captioned = sample('vault/vault-captions.txt');
 
   it.each([
     ['its host', captioned],
@@ -72,7 +72,11 @@ describe('a member counts as having a log if its lines appear', () => {
   });
 
   it('with only warnings', async () => {
-    expect(await membersIn({ log: sample('compose-votes.log') })).toEqual(['srv-a-1', 'srv-b-1', 'srv-c-1']);
+    expect(await membersIn({ log: sample('consul/compose-votes.log') })).toEqual([
+      'srv-a-1',
+      'srv-b-1',
+      'srv-c-1',
+    ]);
   });
 
   it('with only warnings that carry its ID', async () => {
@@ -159,7 +163,7 @@ describe('the log line parser', () => {
 
 describe('messages without time and level', () => {
   it.each([
-    ['etcd', sample('three-warnings.log'), [2219]],
+    ['etcd', sample('etcd/three-warnings.log'), [2219]],
     ['etcd', '> sync duration of 3.5s, expected less than 1s', [3500]],
     ['etcd', '"msg":"slow fdatasync","took":"1.5s","expected-duration":"1s"', [1500]],
     ['etcd', 'wal:\u00A0sync\u00A0duration of 2s, expected less than 1s', [2000]],
