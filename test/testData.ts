@@ -6,9 +6,9 @@ export function fixturePath(path: string): string {
   return join(import.meta.dirname, 'fixtures', path);
 }
 
-/** The text of a file in test/fixtures/inputs. */
-export function sampleInput(name: string): string {
-  return readFileSync(fixturePath(`inputs/${name}`), 'utf8');
+/** The text of a file. @param path relative to test/fixtures */
+export function sampleInput(path: string): string {
+  return readFileSync(fixturePath(path), 'utf8');
 }
 
 /**

@@ -29,10 +29,10 @@ const LAN = '--fast --nodes 3 --latency 0.3';
 
 const SITES = '--places us-east+us-east+london+india --jitter 2 --election-timeout 700-1400';
 
-/** Three sites with measured round trips. @param {(pair: string) => string} fileOf a name in test/fixtures/networks */
+/** Three sites with measured round trips. @param {(pair: string) => string} fileOf a name in test/fixtures/predict */
 function measuredSites(fileOf) {
   const pairs = ['oslo:riga', 'oslo:rome', 'riga:rome'].map(
-    (pair) => `${pair}=empirical:${join(ROOT, 'test/fixtures/networks', fileOf(pair))}`,
+    (pair) => `${pair}=empirical:${join(ROOT, 'test/fixtures/predict', fileOf(pair))}`,
   );
   return [
     ...words(`measure ${SIMULATED} --election-timeout 700-1400 --trials 20 --places`),
@@ -46,16 +46,16 @@ const STORED = {
   slowed: words(`measure ${LAN} --trials 10`),
   unslowed: words(`measure ${LAN} --no-stretch --trials 10`),
   'slowed-sweep': words(`sweep ${LAN} --vary election-timeout=150-300,150-500 --trials 3`),
-  pings: measuredSites((pair) => `${pair.replace(':', '-')}.txt`),
+  pings: measuredSites((pair) => `ping/${pair.replace(':', '-')}.txt`),
   // The `experiment` field of this run's CSV has thinned delays.
-  'long-pings': measuredSites(() => 'many-round-trips.csv'),
+  'long-pings': measuredSites(() => 'delays/many-round-trips.csv'),
   'lost-pings': [
     ...words('measure --engine simulation --concurrency 1 --seed 1 --trials 20 --latency'),
-    `empirical:${join(ROOT, 'test/fixtures/hosts/ping.txt')}`,
+    `empirical:${join(ROOT, 'test/fixtures/predict/ping/ping.txt')}`,
   ],
   'lossy-sweep': [
     ...words('sweep --engine simulation --concurrency 1 --seed 1 --trials 20 --vary'),
-    `latency=${['lossy', 'clean'].map((name) => `empirical:${join(ROOT, `test/fixtures/deployments/${name}.txt`)}`).join()}`,
+    `latency=${['lossy', 'clean'].map((name) => `empirical:${join(ROOT, `test/fixtures/sweep/ping/${name}.txt`)}`).join()}`,
   ],
   crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
   pause: words(`measure ${SIMULATED} --kind leader-pause --trials 20`),
@@ -141,8 +141,8 @@ export const NEW_SETTINGS = {
 
 const BORROWED = {
   'inputs/excerpt.log': 'diagnose/excerpts/consul/consul-twice.log',
-  'inputs/fio.json': 'inputs/fio.json',
-  'inputs/units.txt': 'hosts/units.txt',
+  'inputs/fio.json': 'advise/disk/fio.json',
+  'inputs/units.txt': 'advise/configuration/etcd/units.txt',
   'logs/m1.log': 'diagnose/incidents/etcd/etcd-17/m1.log',
   'logs/m2.log': 'diagnose/incidents/etcd/etcd-17/m2.log',
   'logs/m3.log': 'diagnose/incidents/etcd/etcd-17/m3.log',

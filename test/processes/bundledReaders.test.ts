@@ -15,7 +15,13 @@ beforeAll(async () => {
   await writeFile(join(folder, 'history.edn'), [...operation('write', 1), ...operation('read', 1)].join(''));
 });
 
-const advise = (file) => ['advise', '--for', 'etcd', '--present', fixturePath(`inputs/${file}`)];
+const advise = (file) => [
+  'advise',
+  '--for',
+  'etcd',
+  '--present',
+  fixturePath(`advise/configuration/etcd/${file}`),
+];
 
 it.each([
   ['zip', ['diagnose', fixturePath('diagnose/archives/etcd-17.zip')], /fsync/],

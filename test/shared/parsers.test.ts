@@ -15,16 +15,19 @@ import { parseEither } from '../../src/shared/sweep/experimentFile';
 import { expandValues } from '../../src/shared/sweep/values';
 import { systemIdSchema } from '../../src/shared/systems';
 import { readConfiguration } from '../../src/tools/advisor/configuration/readKeys';
+import { fixturePath } from '../testData';
 
 const SEED = 26;
-const INPUTS = 'test/fixtures/inputs';
+const DELAY_FOLDERS = ['advise/disk', 'advise/logs', 'predict/delays', 'predict/ping'];
+const CONFIGURATION_FOLDERS = ['advise/configuration', 'run'];
 const TOKENS = [
   ...Array.from(' \t\n\r"\'\\()[]{}1a.,:=-#|+@%\0\x1b\u2028'),
   ...['/*', '*a ', '&a ', '${', '{{', '- ', '? ', '..', 'null', '1e999', 'constructor', '__proto__'],
 ];
 
 function samples(folder: string, names: RegExp): string[] {
-  return readdirSync(folder)
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .sort()
     .filter((name) => names.test(name))
     .map((name) => readFileSync(join(folder, name), 'utf8'));
 }
@@ -66,8 +69,20 @@ const readAsEachSystem = (text: string): unknown =>
 const readEither = (text: string): unknown => parseEither(text, 'a.yaml');
 
 it.each<[string, (text: string) => unknown, readonly string[], number]>([
-  ['files of delays', readDelays, samples(INPUTS, /^(?:delays|fio|fsync|lan|ping)|metrics|-log/), 1500],
-  ['configurations', readAsEachSystem, samples(INPUTS, /\.(?:yaml|hcl|toml|conf|service|go|sh)$/), 60],
+  [
+    'files of delays',
+    readDelays,
+    DELAY_FOLDERS.flatMap((folder) => samples(fixturePath(folder), /\.\w+$/)),
+    1500,
+  ],
+  [
+    'configurations',
+    readAsEachSystem,
+    CONFIGURATION_FOLDERS.flatMap((folder) =>
+      samples(fixturePath(folder), /\.(?:yaml|hcl|toml|conf|service|go|sh)$/),
+    ),
+    60,
+  ],
   ['experiments and sweeps', readEither, samples('experiments', /\.yaml$/), 300],
   ['scenarios', (text) => parseScenario(text, 'a.yaml'), samples('scenarios', /\.yaml$/), 200],
   ['matrices', readPlacesMatrix, ['from,a,b (ms)\na,0,1\nb,"1,5",0\n'], 500],

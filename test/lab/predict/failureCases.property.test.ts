@@ -21,11 +21,11 @@ const TRIALS = 2;
 /** The chance below which a count of elections refutes the promised rate. */
 const SIGNIFICANT = 1e-4;
 
-const linesOf = (folder) => readFileSync(`test/fixtures/${folder}/clusters.txt`, 'utf8').trim().split('\n');
+const linesOf = (name) => readFileSync(`test/fixtures/predict/clusters/${name}`, 'utf8').trim().split('\n');
 /** Clusters whose advice once failed on the core. */
 const KNOWN = [
-  ...linesOf('deploy'),
-  ...linesOf('sites').map((sites) => `--places ${sites} --latency 0.3 --pre-vote --check-quorum`),
+  ...linesOf('flags.txt'),
+  ...linesOf('places.txt').map((sites) => `--places ${sites} --latency 0.3 --pre-vote --check-quorum`),
 ];
 
 /** Returns the timing flags that `predict` stands behind, with their rate on a usual day; null if it warns instead. */

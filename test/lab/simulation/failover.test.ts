@@ -64,7 +64,7 @@ describe('etcd', () => {
   ])(
     'fails over as real members do: heartbeat-interval %i, election-timeout %i',
     (heartbeatMs, timeoutMs) => {
-      const kills = readFileSync(fixturePath('failovers/etcd.csv'), 'utf8')
+      const kills = readFileSync(fixturePath('predict/failovers/etcd.csv'), 'utf8')
         .split('\n')
         .map((line) => line.split(','))
         .filter((row) => row[0] === String(heartbeatMs) && row[1] === String(timeoutMs));

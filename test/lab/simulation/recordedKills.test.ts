@@ -20,7 +20,7 @@ const ascending = (values: number[]): number[] => values.sort((a, b) => a - b);
 
 /** `elected_ms` runs from SIGKILL of the leader of three servers until another one leads. */
 function compare(system: 'vault' | 'consul', configuration: string) {
-  const kills = parse<Record<string, number>>(readFileSync(fixturePath(`failovers/${system}.csv`)), {
+  const kills = parse<Record<string, number>>(readFileSync(fixturePath(`predict/failovers/${system}.csv`)), {
     columns: true,
     cast: true,
   }).filter((kill) => kill['load1']! < MAX_LOAD);

@@ -7,7 +7,7 @@ import { formatPlaces } from '../../../src/shared/delays/placesText';
 import { folderForSuite } from '../../folders';
 import { clusterIn, raftLab } from './raftLab';
 
-const FILES = 'test/fixtures/inputs';
+const FILES = 'test/fixtures/predict/ping';
 const latencyIn = (text: string): Distribution => clusterIn('--latency', text).latency;
 
 describe('a delay on the command line', () => {

@@ -106,7 +106,7 @@ describe('the field Disk write', () => {
 
   it('loads the output of fio, offers its other job, and says when a typed time replaces the file', async () => {
     const { button, pass, text } = await live();
-    await load('Disk write', fixture('production/two-disks.txt'), says(/given\.txt: .*sync/));
+    await load('Disk write', fixture('advise/disk/two-disks.txt'), says(/given\.txt: .*sync/));
     await pass(300);
     const first = running().persist;
     expect([note(), first.kind]).toEqual(['Disk writefrom a file', 'histogram']);
@@ -123,7 +123,7 @@ describe('the field Disk write', () => {
     const { text } = await live();
     await load(
       'Disk write',
-      fixture('inputs/etcd-slow-disk.metrics'),
+      fixture('advise/disk/etcd-slow-disk.metrics'),
       says(/The write rate is now 5\.43 per second/),
     );
     expect(running().writesPerSecond).toBeCloseTo(5.43, 2);
@@ -188,7 +188,7 @@ it('stalls and the write rate reach the advice, and an empty field restores the 
 it('a log gives the stalls their duration and their rate in one step', async () => {
   const { button, pass } = await live();
   await showMoreSettings();
-  await load('Stall duration', fixture('inputs/etcd-sync-grep-log.txt'), () => {
+  await load('Stall duration', fixture('advise/logs/etcd-sync-grep-log.txt'), () => {
     expect(running().stalls).toMatchObject({
       perDay: expect.closeTo(2.5, 1),
       duration: { kind: 'empirical' },

@@ -59,7 +59,7 @@ describe('the Sites setting', () => {
     await eventually(() => {
       expect(field('us-east – london').value).toBe('empirical:43/44');
     });
-    load(readFileSync('test/fixtures/inputs/fio-usec.txt', 'utf8'));
+    load(readFileSync('test/fixtures/advise/disk/fio-usec.txt', 'utf8'));
     await eventually(() => {
       expect(field('us-east – london').getAttribute('aria-description')).toMatch(
         /^link\.txt: This is fio output/,

@@ -44,7 +44,7 @@ describe('delays in a table', () => {
     ['JSON numbers', '[1.2, 1.3, 1.4]', [1.2, 1.3, 1.4]],
     ['JSON objects', '[{"seq": 1, "latency_us": 1200}, {"seq": 2, "latency_us": null}]', [1.2]],
     ['JSON objects, one a line', '{"latency_us": 1200}\n{"latency_us": 1400}\n', [1.2, 1.4]],
-    ['a total', sampleInput('delays-total-row.csv'), [5, 6, 7, 8, 9]],
+    ['a total', sampleInput('predict/delays/delays-total-row.csv'), [5, 6, 7, 8, 9]],
     ['statistics below a counter', 'n,value\n1,7\n2,4\nAverage:,5.5\nMax (ms),7\np99,7', [4, 7]],
     ['a label after the value', 'ms,host\n1,a\n2,b\n1.5,Average', [1, 2]],
     [
@@ -69,9 +69,9 @@ describe('delays in a table', () => {
 
   it('come with a note on the rows that were skipped', () => {
     expect(readDelayFile('ms\n1\nNA\n2', 'write').readAs).toContain('1 row without a value skipped');
-    expect(readDelayFile(sampleInput('delays-total-row.csv'), 'latency', undefined, true).readAs).toBe(
-      '5 values of column rtt_ms; 1 summary row skipped, starting at line 7',
-    );
+    expect(
+      readDelayFile(sampleInput('predict/delays/delays-total-row.csv'), 'latency', undefined, true).readAs,
+    ).toBe('5 values of column rtt_ms; 1 summary row skipped, starting at line 7');
   });
 
   it('are taken from the named column', () => {
@@ -95,7 +95,7 @@ describe('delays in a table', () => {
     ['ms\n1\n-4\n', 'Line 3 has "-4"'],
     ['1\n70000\n', 'Line 2 has "70000"'],
     ['1\n"2\n3', 'Line 2: a quote is not closed'],
-    [sampleInput('delays-first-cell-error.csv'), 'Line 2 has the spreadsheet error "#DIV/0!"'],
+    [sampleInput('predict/delays/delays-first-cell-error.csv'), 'Line 2 has the spreadsheet error "#DIV/0!"'],
     ['#WERT!\n1\n2', 'Line 1 has the spreadsheet error "#WERT!"'],
     ['ms\n1\n#N/A\n2', 'Line 3 has the spreadsheet error "#N/A"'],
     ['host,latency_seconds\na,failed\nb,0.021', 'Line 2 has "failed"'],

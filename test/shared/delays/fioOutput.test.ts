@@ -4,8 +4,8 @@ import { distributionSchema } from '../../../src/shared/delays/distribution';
 import { histogramQuantile, histogramTail, type Bucket } from '../../../src/shared/delays/histogram';
 import { sampleInput } from '../../testData';
 
-const TEXT = sampleInput('fio-usec.txt');
-const JSON_TEXT = sampleInput('fio.json');
+const TEXT = sampleInput('advise/disk/fio-usec.txt');
+const JSON_TEXT = sampleInput('advise/disk/fio.json');
 
 function bucketsIn(text: string, wanted?: string): Bucket[] {
   const delay = distributionSchema.parse(readDelayFile(text, 'write', wanted).delay);
@@ -55,7 +55,7 @@ describe('the text output of fio', () => {
   });
 
   it('is summed over its jobs', () => {
-    expect(readDelayFile(sampleInput('fio-two-jobs.txt'), 'write').readAs).toMatch(
+    expect(readDelayFile(sampleInput('advise/disk/fio-two-jobs.txt'), 'write').readAs).toMatch(
       /^178 syncs of 2 fio jobs/,
     );
   });
@@ -202,7 +202,7 @@ describe('several fio jobs in one file', () => {
 });
 
 it.each([
-  ['a run without syncs', sampleInput('fio-no-sync.txt'), 'ran without --fdatasync or --fsync'],
+  ['a run without syncs', sampleInput('advise/disk/fio-no-sync.txt'), 'ran without --fdatasync or --fsync'],
   ['terse output', '3;fio-3.33;a;0;0;0;0;1.000000%=0;200;8691', 'Use --output-format=normal or json'],
   ['JSON that is cut off', JSON_TEXT.slice(0, -40), 'The fio JSON is incomplete'],
   ['text that is cut off', TEXT.slice(0, TEXT.indexOf('70.00th=[ 7700]')), 'lacks percentiles'],

@@ -102,7 +102,7 @@ describe('pings to several hosts', () => {
 it.each([
   ['ping', 'write', pings(NEAR, [2])],
   ['ping', 'stall', pings(NEAR, [2])],
-  ['fio', 'latency', sampleInput('fio-usec.txt')],
+  ['fio', 'latency', sampleInput('advise/disk/fio-usec.txt')],
   ['ioping', 'latency', '4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us'],
 ] as const)('the output of %s is refused as a %s', (tool, role, text) => {
   expect(() => readDelayFile(text, role)).toThrow(`This is ${tool} output, which measures a`);

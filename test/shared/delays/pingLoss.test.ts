@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 import { sampleInput } from '../../testData';
 
-const PING = sampleInput('ping-with-loss.txt');
+const PING = sampleInput('predict/ping/ping-with-loss.txt');
 const answers = (numbers: readonly number[], host = '10.0.0.2', key = 'icmp_seq'): string =>
   numbers.map((number) => `64 bytes from ${host}: ${key}=${number} ttl=64 time=1.5 ms\n`).join('');
 const REPLY = 'Reply from 10.0.0.2: bytes=32 time=15ms TTL=57\r\n';

@@ -15,9 +15,13 @@ function stallsIn(text: string): readonly number[] {
 
 describe('stalls in a log', () => {
   it.each<[string, string, readonly number[]]>([
-    ['etcd 3.3 in the journal', sampleInput('etcd-sync-grep-log.txt'), [1400, 2200, 2900, 3300, 4100]],
-    ['ovsdb-server', sampleInput('ovn-poll-log.txt'), [5200, 6100, 7400, 8800]],
-    ['a slow sync and the heartbeat that it delayed', sampleInput('k3s-journal-log.txt'), [6200]],
+    [
+      'etcd 3.3 in the journal',
+      sampleInput('advise/logs/etcd-sync-grep-log.txt'),
+      [1400, 2200, 2900, 3300, 4100],
+    ],
+    ['ovsdb-server', sampleInput('advise/logs/ovn-poll-log.txt'), [5200, 6100, 7400, 8800]],
+    ['a slow sync and the heartbeat that it delayed', sampleInput('advise/logs/k3s-journal-log.txt'), [6200]],
     [
       'grep -n, below its command',
       `$ grep -n 'sync duration of ' etcd.log\n${sync('812:W | wal:', '1.25s')}`,
@@ -88,7 +92,7 @@ describe('stalls in a log', () => {
 
 describe('the time that a log covers', () => {
   it.each<[string, string, number]>([
-    ['syslog', sampleInput('etcd-sync-grep-log.txt'), 48 + 4 / 60],
+    ['syslog', sampleInput('advise/logs/etcd-sync-grep-log.txt'), 48 + 4 / 60],
     [
       'lines without stalls',
       `2026-03-03 08:00:00.1 I | started\n${sync('2026-03-03 10:00:00.1 W | wal:')}`,
@@ -111,7 +115,11 @@ describe('the time that a log covers', () => {
   });
 
   it.each([
-    [sampleInput('ovn-poll-log.txt'), 4, /covers 3 min, too short for a daily rate.*--stalls-per-day/],
+    [
+      sampleInput('advise/logs/ovn-poll-log.txt'),
+      4,
+      /covers 3 min, too short for a daily rate.*--stalls-per-day/,
+    ],
     [sync('wal:') + sync('wal:'), 2, /timestamps are missing.*--stalls-per-day/],
   ])('gives no rate where it is short or unknown', (text, count, words) => {
     const { facts, readAs } = readDelayFile(text, 'stall');
@@ -127,14 +135,14 @@ describe('the time that a log covers', () => {
 });
 
 it.each([
-  ['Consul', sampleInput('consul-log.txt')],
+  ['Consul', sampleInput('advise/logs/consul-log.txt')],
   [
     'OVSDB',
     '2026-03-03T10:00:09.803Z|02100|raft|INFO|term 5: starting election\n2026-03-03T10:00:19.803Z|02117|raft|INFO|elected',
   ],
   ['JSON with a duration', '{"level":"warn","msg":"apply request took too long","took":"1.2s"}'],
   ['the journal', 'Mar 12 10:10:01 a etcd[811]: lost leader\nMar 14 10:10:09 a etcd[811]: elected leader'],
-  ['etcd at startup', sampleInput('etcd-startup-log.txt')],
+  ['etcd at startup', sampleInput('advise/logs/etcd-startup-log.txt')],
   ['ports', 'cannot connect to port 2380\ncannot connect to port 2379'],
   ['leases', 'level=info msg=granted ttl=60 took=5ms'],
 ])('readDelayFile refuses a log without stalls: %s', (_what, text) => {

@@ -20,14 +20,14 @@ const TICK = 'tick 2000 ms, heartbeat 2 (default), election timeout 10 ticks';
 const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: string, advice: string])[] = [
   [
     'etcd',
-    sampleInput('k3s-config.yaml'),
+    sampleInput('advise/configuration/etcd/k3s-config.yaml'),
     'k3s',
     etcd(5000, 500, DEFAULT),
     'etcd-arg:\n  - heartbeat-interval=800',
   ],
   [
     'k3s',
-    sampleInput('k3s-heartbeat-only.yaml'),
+    sampleInput('advise/configuration/etcd/k3s-heartbeat-only.yaml'),
     'k3s',
     'election-timeout 5000 ms (default), heartbeat-interval 300 ms',
     'etcd-arg:',
@@ -37,13 +37,19 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
   ['etcd', '# /etc/rancher/rke2/config.yaml\ncni: calico', 'RKE2', etcd(5000, 500, DEFAULT), 'rancher/rke2'],
   ['etcd', 'server: https://a:9345\ntls-san: [a]', 'RKE2', etcd(5000, 500, DEFAULT), 'rancher/rke2'],
   ['etcd', 'services:\n  etcd:\n    snapshot: true', 'RKE', etcd(5000, 500, DEFAULT), 'extra_args:'],
-  ['etcd', sampleInput('talos.yaml'), 'Talos', etcd(4000, 400), '      election-timeout: "8000"'],
-  ['etcd', sampleInput('openshift.yaml'), 'OpenShift', etcd(2500, 500), '"Slower"'],
+  [
+    'etcd',
+    sampleInput('advise/configuration/etcd/talos.yaml'),
+    'Talos',
+    etcd(4000, 400),
+    '      election-timeout: "8000"',
+  ],
+  ['etcd', sampleInput('advise/configuration/etcd/openshift.yaml'), 'OpenShift', etcd(2500, 500), '"Slower"'],
   ['etcd', 'Control Plane Hardware Speed:  Standard', 'OpenShift', etcd(1000, 100), 'oc patch'],
   ['etcd', 'controlPlaneHardwareSpeed: ""', 'OpenShift', etcd(1000, 100, DEFAULT), 'oc patch'],
   [
     'etcd',
-    sampleInput('pd.toml'),
+    sampleInput('advise/configuration/etcd/pd.toml'),
     'PD',
     'election-interval 3000 ms, tick-interval 500 ms',
     'tick-interval = "800ms"',
@@ -85,8 +91,20 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     etcd(5000, 250, DEFAULT),
     'etcd_election_timeout: "8000"',
   ],
-  ['etcd', sampleInput('etcd-34-pod.yaml'), 'etcd', etcd(2500, 250) + OLD, '- --pre-vote=true'],
-  ['etcd', sampleInput('etcd-startup-log.txt'), 'etcd', etcd(4000, 200) + OLD, '--election-timeout=8000'],
+  [
+    'etcd',
+    sampleInput('advise/configuration/etcd/etcd-34-pod.yaml'),
+    'etcd',
+    etcd(2500, 250) + OLD,
+    '- --pre-vote=true',
+  ],
+  [
+    'etcd',
+    sampleInput('advise/logs/etcd-startup-log.txt'),
+    'etcd',
+    etcd(4000, 200) + OLD,
+    '--election-timeout=8000',
+  ],
   [
     'etcd',
     '{"level":"info","msg":"starting an etcd server","etcd-version":"3.5.9","heartbeat-interval":"250ms","election-timeout":"2.5s","pre-vote":false}\n{"level":"info","msg":"ready"}',
@@ -105,8 +123,20 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     etcd(2500, 250),
     'election-timeout: 8000',
   ],
-  ['vault', sampleInput('vault.hcl'), 'Vault', 'performance_multiplier 2', 'storage "raft" {'],
-  ['consul', sampleInput('vault.hcl'), 'Vault', 'performance_multiplier 2', 'performance_multiplier = 8'],
+  [
+    'vault',
+    sampleInput('advise/configuration/vault/vault.hcl'),
+    'Vault',
+    'performance_multiplier 2',
+    'storage "raft" {',
+  ],
+  [
+    'consul',
+    sampleInput('advise/configuration/vault/vault.hcl'),
+    'Vault',
+    'performance_multiplier 2',
+    'performance_multiplier = 8',
+  ],
   [
     'vault',
     '{"storage": {"raft": {"performance_multiplier": "3"}}}',
@@ -121,8 +151,20 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     `performance_multiplier 5${OLD}`,
     '# Vault 1.15',
   ],
-  ['nomad', sampleInput('nomad.hcl'), 'Nomad', 'raft_multiplier 1 (default)', 'server {'],
-  ['consul', sampleInput('nomad.hcl'), 'Nomad', 'raft_multiplier 1 (default)', 'server {'],
+  [
+    'nomad',
+    sampleInput('advise/configuration/nomad/nomad.hcl'),
+    'Nomad',
+    'raft_multiplier 1 (default)',
+    'server {',
+  ],
+  [
+    'consul',
+    sampleInput('advise/configuration/nomad/nomad.hcl'),
+    'Nomad',
+    'raft_multiplier 1 (default)',
+    'server {',
+  ],
   [
     'consul',
     'raft_prevote_disabled = true',
@@ -137,7 +179,7 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     'HeartbeatTimeout 1000 ms (default), ElectionTimeout 2000 ms, LeaderLeaseTimeout 500 ms (default), no pre-vote',
     'PreVoteDisabled = true',
   ],
-  ['tikv', sampleInput('tikv-show-config.txt'), 'TiKV', TICK, '[raftstore]'],
+  ['tikv', sampleInput('advise/configuration/tikv/tikv-show-config.txt'), 'TiKV', TICK, '[raftstore]'],
   ['tikv', 'tikv\ta:20160\traftstore.raft-base-tick-interval\t2s', 'TiKV', TICK + DEFAULT, '[raftstore]'],
   [
     'tikv',
@@ -160,8 +202,20 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     TICK + DEFAULT,
     'raftstore.raft-heartbeat-ticks: 2',
   ],
-  ['ovsdb', sampleInput('ovn-cluster-status.txt'), 'OVSDB', 'election timer 8000 ms', 'OVN_Southbound 7200'],
-  ['ovsdb', sampleInput('ovn-ctl.sh'), 'OVSDB', 'election timer 7000 ms', 'ovnnb_db.ctl'],
+  [
+    'ovsdb',
+    sampleInput('advise/configuration/ovsdb/ovn-cluster-status.txt'),
+    'OVSDB',
+    'election timer 8000 ms',
+    'OVN_Southbound 7200',
+  ],
+  [
+    'ovsdb',
+    sampleInput('advise/configuration/ovsdb/ovn-ctl.sh'),
+    'OVSDB',
+    'election timer 7000 ms',
+    'ovnnb_db.ctl',
+  ],
   [
     'ovsdb',
     '- name: OVN_SB_RAFT_ELECTION_TIMER\n  value: "5000"',
@@ -238,7 +292,7 @@ it.each([
 
 describe('the origin notes of a configuration', () => {
   it('separate what was read, defaulted and assumed', () => {
-    expect(read('etcd', sampleInput('k3s-heartbeat-only.yaml')).origin).toEqual([
+    expect(read('etcd', sampleInput('advise/configuration/etcd/k3s-heartbeat-only.yaml')).origin).toEqual([
       'Recognised as k3s.',
       'Read from the configuration: heartbeat-interval.',
       'Not set, so the defaults of k3s are assumed: election-timeout.',
@@ -255,7 +309,11 @@ describe('the origin notes of a configuration', () => {
   it.each<[SystemId, string, string]>([
     ['etcd', 'ETCD_NAME=a\nETCD_ELECTION_TIMEOUT_MS=5000', '"ETCD_ELECTION_TIMEOUT_MS" was not read'],
     ['etcd', 'etcd --config-file /etc/etcd.yaml', 'through config-file were not read'],
-    ['etcd', sampleInput('etcd-34-pod.yaml'), 'PreVote is off, inferred from etcd 3.4'],
+    [
+      'etcd',
+      sampleInput('advise/configuration/etcd/etcd-34-pod.yaml'),
+      'PreVote is off, inferred from etcd 3.4',
+    ],
     ['etcd', 'controlPlaneHardwareSpeed: ""', 'Slower on Azure'],
     ['kafka', 'image: apache/kafka:3.7.0\nKAFKA_NODE_ID: 1', 'the figures do not apply'],
     ['ovsdb', 'OVN_NB_RAFT_ELECTION_TIMER=10', 'read as seconds'],
@@ -271,11 +329,11 @@ describe('the origin notes of a configuration', () => {
 });
 
 it.each<[SystemId, string, RegExp]>([
-  ['consul', sampleInput('consul-log.txt'), /log .* does not show raft_multiplier/],
+  ['consul', sampleInput('advise/logs/consul-log.txt'), /log .* does not show raft_multiplier/],
   ['consul', 'consul: cluster leadership lost', /log/],
-  ['etcd', sampleInput('k3s-journal-log.txt'), /log .* does not show election-timeout\./],
+  ['etcd', sampleInput('advise/logs/k3s-journal-log.txt'), /log .* does not show election-timeout\./],
   ['etcd', '# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1', /metrics/],
-  ['ovsdb', sampleInput('ovn-poll-log.txt'), /log/],
+  ['ovsdb', sampleInput('advise/logs/ovn-poll-log.txt'), /log/],
   ['redpanda', 'WARN  2026-03-03 10:00:00,100 [shard 0] raft - redpanda: no leader', /has log/],
   ['etcd', 'etcd.log:12:2026-03-03 10:00:00.1 W | etcd: lost leader', /has log/],
   ['etcd', 'level=warning msg="etcd: lost leader"', /has log/],

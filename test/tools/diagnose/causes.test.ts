@@ -148,7 +148,7 @@ describe('under journald', () => {
 
 it('a few pasted lines that end in a higher term are not taken for a quiet cluster', async () => {
   const read = (name: string) =>
-    findingsOf({ [name]: readFileSync(join(import.meta.dirname, '../../fixtures/inputs', name)) });
+    findingsOf({ [name]: readFileSync(join(import.meta.dirname, '../../fixtures/advise/logs', name)) });
   const k3s = await read('k3s-journal-log.txt');
   expect(k3s.unresolved?.explanation).toMatch(/node-a was without one in term 9/);
   expect(k3s.stalls).toMatchObject([{ kind: 'disk', ms: 6200 }]);

@@ -1,5 +1,6 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { remedyFor } from '../../../src/tools/diagnose/remedy/remedy';
 import type { Findings, OtherFile } from '../../../src/shared/diagnosis/findings';
@@ -7,9 +8,9 @@ import { lossy, ONE_WAY_LOSS, pings } from '../../shared/delays/pings';
 import { election, findingsOf, HOUR_MS, lasting, stalled, START_MS } from './findings';
 
 const NO_SETTINGS: Pick<Findings, 'settings'> = { settings: { evidence: [] } };
-const sample = (name: string): OtherFile => ({
-  name,
-  text: readFileSync(new URL(`../../fixtures/inputs/${name}`, import.meta.url), 'utf8'),
+const sample = (path: string): OtherFile => ({
+  name: basename(path),
+  text: readFileSync(new URL(`../../fixtures/${path}`, import.meta.url), 'utf8'),
 });
 
 describe('a longer timeout', () => {
@@ -310,10 +311,10 @@ it('an absence of elections counts as an observation only with the logs of all m
 describe('files other than logs', () => {
   it('are each used or explained', () => {
     const files = [
-      'etcd-healthy.metrics',
-      'etcd-slow-disk.metrics',
-      'ping-output.txt',
-      'fio-no-sync.txt',
+      'advise/disk/etcd-healthy.metrics',
+      'advise/disk/etcd-slow-disk.metrics',
+      'predict/ping/ping-output.txt',
+      'advise/disk/fio-no-sync.txt',
     ].map(sample);
     const { otherFiles, advice } = remedyFor(findingsOf([]), [
       ...files,
@@ -342,7 +343,7 @@ describe('files other than logs', () => {
 
   it('can prompt a change, without a claim that it prevents any election in the logs', () => {
     const { headline, change } = remedyFor(findingsOf([election('crash')]), [
-      sample('etcd-slow-disk.metrics'),
+      sample('advise/disk/etcd-slow-disk.metrics'),
     ]);
     expect(change?.prevented).toEqual([]);
     expect(headline).toMatch(/^The advisor recommends .* do not show that this would have prevented any/);
@@ -350,7 +351,10 @@ describe('files other than logs', () => {
 
   it('of another system are not used', () => {
     const findings = findingsOf([], { system: 'consul', version: null, ...NO_SETTINGS });
-    const { otherFiles } = remedyFor(findings, [sample('etcd-slow-disk.metrics'), sample('vault.hcl')]);
+    const { otherFiles } = remedyFor(findings, [
+      sample('advise/disk/etcd-slow-disk.metrics'),
+      sample('advise/configuration/vault/vault.hcl'),
+    ]);
     expect(otherFiles.map(({ usedAs }) => usedAs)).toEqual([null, null]);
   });
 });
