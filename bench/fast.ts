@@ -25,7 +25,7 @@ const MOST_MB = 1000;
 
 const SLOW_FLUSH = {
   FLUSH_MS: '20',
-  NODE_OPTIONS: `--import ${pathToFileURL(join(ROOT, 'test/fixtures/slow-flush.mjs')).href}`,
+  NODE_OPTIONS: `--import ${pathToFileURL(join(ROOT, 'test/fixtures/measure/slow-flush.mjs')).href}`,
 };
 
 /** `measure --fast` beside that of version 0.4.0, each stopped 30 s after the start of its command. */

@@ -146,7 +146,7 @@ const BORROWED = {
   'logs/m1.log': 'diagnose/incidents/etcd/etcd-17/m1.log',
   'logs/m2.log': 'diagnose/incidents/etcd/etcd-17/m2.log',
   'logs/m3.log': 'diagnose/incidents/etcd/etcd-17/m3.log',
-  'scenarios/cue.yaml': 'scenarios/cue.yaml',
+  'scenarios/cue.yaml': 'scenario/cue.yaml',
   'scenarios/lesson.yaml': 'released/format-3/scenarios/lesson.yaml',
   'traces/violated.jsonl': 'released/format-2/traces/violated.jsonl',
 };

@@ -284,7 +284,10 @@ it('a fault that a stalled lab makes late contaminates its trial', async () => {
 
 it('a slow flush changes nothing by default, and is named as the cause with --durability fsync', async () => {
   vi.stubEnv('FLUSH_MS', '40');
-  vi.stubEnv('NODE_OPTIONS', `--import ${new URL('../fixtures/slow-flush.mjs', import.meta.url).href}`);
+  vi.stubEnv(
+    'NODE_OPTIONS',
+    `--import ${new URL('../fixtures/measure/slow-flush.mjs', import.meta.url).href}`,
+  );
   const measure = async (...more: string[]) => {
     const words = ['measure', '--fast', '--latency', '15', '--trials', '2', '--json', '--out', 'runs'];
     const { out, err } = await finishIn(folder, ...words, ...more);

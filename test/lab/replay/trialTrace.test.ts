@@ -142,7 +142,7 @@ describe('the split votes that have a timeline', () => {
 });
 
 it('a run with sites that drew its leaders from a sample still replays', async () => {
-  const runs = fixturePath('runs');
+  const runs = fixturePath('runs/sampled-leaders');
   const runId = '2026-12-31T07-08-57Z-leader-crash';
   for (const { trial, oldLeader, newLeader } of await loadTrials(runs, runId)) {
     const { record } = await traceTrial({ runs, sweeps: runs }, { runId, trial });

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runIdOf } from '../../../src/lab/runs/folder';
 
-export const AMONG_OTHERS = join(import.meta.dirname, '../../fixtures/exports/runs');
+export const AMONG_OTHERS = join(import.meta.dirname, '../../fixtures/runs/among-other-folders');
 const SOURCE = join(AMONG_OTHERS, '2027-01-02T00-42-11Z-long-range');
 
 /** Stores a measured run again as "copy N.", with that seed and N hours older. Returns the copy's id. */

@@ -24,7 +24,7 @@ import { folderForTest } from '../../folders';
 
 const RELEASED = join(import.meta.dirname, '../../fixtures/released');
 const RUN = '2027-01-02T00-42-11Z-long-range';
-const SOURCE = join(import.meta.dirname, '../../fixtures/exports/runs', RUN);
+const SOURCE = join(import.meta.dirname, '../../fixtures/runs/among-other-folders', RUN);
 const SWEEP = '2026-12-18T15-08-44Z-range-and-latency';
 const own = (name) => readFileSync(join(SOURCE, name), 'utf8');
 

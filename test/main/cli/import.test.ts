@@ -30,14 +30,14 @@ async function written(line: string): Promise<string> {
 const firstRow = async (path: string) => parse(await readFile(path), { columns: true })[0];
 
 it('import refuses times that a spreadsheet multiplied by 1000, and names the cause', async () => {
-  const { code, err } = await raftLab('import test/fixtures/exports/thousands.csv');
+  const { code, err } = await raftLab('import test/fixtures/import/thousands.csv');
   expect(code).toBe(2);
   expect(err).toMatch(/Line 2: downtime_ms is 177037, but trial_cap_ms .* 30000.*thousands separator/);
   expect(await readdir(join(folder, 'runs'))).toEqual([]);
 });
 
 it('import shows the measured delays of filtered trials as unknown', async () => {
-  const { out } = await raftLab('import test/fixtures/exports/filtered.csv');
+  const { out } = await raftLab('import test/fixtures/import/filtered.csv');
   expect(out).toMatch(/latency unknown.*Unknown \(not in the CSV\): sites\..*18 trials/s);
   expect(out).not.toContain('latency 0');
 });
@@ -88,7 +88,7 @@ it('import points from a sweep’s cells to its trials', async () => {
 });
 
 it('runs lists the one run among the folders of other programs', async () => {
-  const { code, out, err } = await raftLab('runs --json --runs test/fixtures/exports/runs');
+  const { code, out, err } = await raftLab('runs --json --runs test/fixtures/runs/among-other-folders');
   expect([code, err]).toEqual([0, '']);
   expect(JSON.parse(out)).toMatchObject([{ runId: '2027-01-02T00-42-11Z-long-range', damage: null }]);
 });

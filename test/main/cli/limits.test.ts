@@ -116,7 +116,7 @@ it('stored JSON that is nested too deeply is treated as damaged', async () => {
 
 it('a run whose files are devices is still listed', needs('POSIX'), async () => {
   const run = join(folder, 'runs', '2026-01-01T00-00-00Z-run');
-  await cp('test/fixtures/inputs/runs/ok', run, { recursive: true });
+  await cp('test/fixtures/runs/damaged/ok', run, { recursive: true });
   for (const name of await readdir(run)) {
     await rm(join(run, name));
     await symlink('/dev/zero', join(run, name));

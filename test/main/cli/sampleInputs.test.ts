@@ -54,7 +54,7 @@ function mismatches({ code, out, err }: Said, expected: z.infer<typeof outcome>)
 describe.each(COMMANDS)('%s', (command) => {
   beforeAll(async () => {
     const runs = join(folder, command, 'runs');
-    await cp(fixturePath('inputs/runs'), runs, { recursive: true });
+    await cp(fixturePath('runs/damaged'), runs, { recursive: true });
     vi.stubEnv('RAFT_LAB_RUNS', runs);
   });
 
