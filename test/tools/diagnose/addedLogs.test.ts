@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Findings } from '../../../src/shared/diagnosis/findings';
 import { fixturePath } from '../../testData';
-import { ALL_INCIDENTS, asFiles, findingsOf, HARD_INCIDENTS, linesOf, OUTAGES, timesOf } from './incidents';
+import { asFiles, findingsOf, INCIDENTS, linesOf, OUTAGES, timesOf } from './incidents';
 
 function logsIn(folder: string) {
   const files = readdirSync(fixturePath(folder)).filter((file) => file.endsWith('.log'));
@@ -24,9 +24,7 @@ const outagesIn = ({ elections, unresolved }: Findings): number =>
   elections.filter(({ outage }) => outage).length + Number(unresolved?.outageMs !== undefined);
 
 it.each([
-  ...[...ALL_INCIDENTS, ...HARD_INCIDENTS, ...OUTAGES].map(
-    ({ name, logs }) => [name, asFiles(logs)] as const,
-  ),
+  ...[...INCIDENTS, ...OUTAGES].map(({ name, logs }) => [name, asFiles(logs)] as const),
   ['a restart without a majority', asFiles(logsIn('diagnose/bundles/restart-without-majority'))],
   ['a brief excerpt of moved servers', secondHalf(logsIn('diagnose/moved-servers/consul-all-moved'))],
 ])('adding a log erases no outage: %s', async (_name, logs) => {

@@ -2,7 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Election } from '../../../src/shared/diagnosis/findings';
-import { asFiles, findingsOf, incident, INCIDENTS, inShort, linesOf, MORE_INCIDENTS } from './incidents';
+import {
+  asFiles,
+  findingsOf,
+  incident,
+  inShort,
+  linesOf,
+  WITH_LEADERS_ONLY,
+  WITH_WON_TERMS,
+} from './incidents';
 
 async function lastElection(name: string, members?: readonly string[]): Promise<Election> {
   const entries = Object.entries(incident(name).logs).filter(([member]) => members?.includes(member) ?? true);
@@ -10,7 +18,7 @@ async function lastElection(name: string, members?: readonly string[]): Promise<
 }
 
 describe('with the logs of all members, diagnose explains the incident', () => {
-  it.each(INCIDENTS.map((one) => [one.name, one] as const))('%s', async (_, { logs, truth, cause }) => {
+  it.each(WITH_WON_TERMS.map((one) => [one.name, one] as const))('%s', async (_, { logs, truth, cause }) => {
     const { system, elections, unresolved, members, clusterSize } = await findingsOf(asFiles(logs));
     expect(elections.map(({ term, leader }) => ({ term, member: leader }))).toEqual(truth.leaders);
     const later = elections.filter((election) => election.cause !== 'startup');
@@ -34,7 +42,7 @@ describe('with the logs of all members, diagnose explains the incident', () => {
     'ovsdb-followers-stall',
   ];
 
-  it.each(MORE_INCIDENTS.map((one) => [one.name, one] as const))(
+  it.each(WITH_LEADERS_ONLY.map((one) => [one.name, one] as const))(
     '%s',
     async (name, { logs, truth, cause }) => {
       const { system, elections } = await findingsOf(asFiles(logs));

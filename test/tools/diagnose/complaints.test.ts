@@ -10,7 +10,7 @@ import { parseLine } from '../../../src/tools/diagnose/logs/lineFormats';
 import { patternOf, testFor } from '../../../src/tools/diagnose/logs/messagePattern';
 import { fixturePath } from '../../testData';
 import { diagnosisOf } from './findings';
-import { ALL_INCIDENTS, asFiles, findingsOf, HARD_INCIDENTS, incident } from './incidents';
+import { asFiles, findingsOf, incident, INCIDENTS } from './incidents';
 
 const diagnosed = async (files) => diagnosisOf(await findingsOf(files));
 const sample = (name) => readFileSync(fixturePath(`diagnose/excerpts/${name}`), 'utf8');
@@ -94,7 +94,7 @@ describe('for a real cluster whose logs state its fault', () => {
   );
 });
 
-it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
+it.each(INCIDENTS.map((one) => [one.name, one]))(
   '%s, whose fault no line states, gets no stated cause and no unknown complaint as its answer',
   async (_, { logs }) => {
     const { elections, unresolved, complaints } = await findingsOf(asFiles(logs));

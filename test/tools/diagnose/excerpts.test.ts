@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { seededRandom } from '../../../src/node/random';
 import { LabError } from '../../../src/shared/basics/errors';
 import { headlineOf } from '../../../src/shared/diagnosis/headline';
-import { ALL_INCIDENTS, asFiles, findingsOf, HARD_INCIDENTS, linesOf, timesOf } from './incidents';
+import { asFiles, findingsOf, INCIDENTS, linesOf, timesOf, WITH_ONE_CAUSE } from './incidents';
 
 /** `RAFT_LAB_SEEDS=1000` tries more excerpts of each incident. */
 const EXCERPTS = Number(process.env['RAFT_LAB_SEEDS'] ?? 40);
@@ -34,7 +34,7 @@ function excerpt(logs, random) {
   return { files, name: periods.join(', ') };
 }
 
-it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
+it.each(INCIDENTS.map((one) => [one.name, one]))(
   'in any excerpt of %s, a cause is right, or unknown with the truth among its candidates',
   async (name, { logs, cause, truth }) => {
     const whole = (await findingsOf(asFiles(logs))).elections.map((election, place) => ({
@@ -78,7 +78,7 @@ const NAMES = {
 };
 const STEPS = 40;
 
-it.each(ALL_INCIDENTS.filter(({ cause }) => cause in NAMES).map((one) => [one.name, one]))(
+it.each(WITH_ONE_CAUSE.filter(({ cause }) => cause in NAMES).map((one) => [one.name, one]))(
   'extending an excerpt of %s never loses the right cause from the headline',
   async (_, { logs, cause }) => {
     const timed = Object.entries(logs).map(timedLines);

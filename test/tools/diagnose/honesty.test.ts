@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { LabError } from '../../../src/shared/basics/errors';
 import {
-  ALL_INCIDENTS,
   asFiles,
   findingsOf,
   linesOf,
   skewed,
   timesOf,
+  WITH_ONE_CAUSE,
   type Incident,
   type Logs,
 } from './incidents';
@@ -111,7 +111,7 @@ describe.each([
   ['in the output of grep', searches],
   ['in logs that begin late or end early', periods],
 ])('%s, a cause is right or unknown', (_, variantsOf) => {
-  it.each(ALL_INCIDENTS.map((one) => [one.name, one] as const))('%s', async (_name, one) => {
+  it.each(WITH_ONE_CAUSE.map((one) => [one.name, one] as const))('%s', async (_name, one) => {
     expect(await wrongCauses(one, variantsOf(one))).toEqual([]);
   });
 });

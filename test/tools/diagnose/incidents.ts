@@ -46,22 +46,21 @@ function incidentsIn(folder: string): Incident[] {
   });
 }
 
-const RECORDED = readdirSync(fixturePath('diagnose/incidents')).flatMap((system) =>
+export const INCIDENTS = readdirSync(fixturePath('diagnose/incidents')).flatMap((system) =>
   incidentsIn(`incidents/${system}`),
 );
-
-/** etcd 3.4, Consul and Vault, with every won term. */
-export const INCIDENTS = RECORDED.filter(({ truth }) => truth.leaders && !truth.elections);
-/** etcd 3.4 and 3.5, NATS and OVSDB, with the leaders before and after. */
-export const MORE_INCIDENTS = RECORDED.filter(({ truth }) => !truth.leaders && !truth.elections);
-/** Nomad, Vault and etcd 3.5, with several faults each and the cause of every election. */
-export const HARD_INCIDENTS = RECORDED.filter(({ truth }) => truth.elections);
+/** Incidents with one cause, whose truth lists every won term. */
+export const WITH_WON_TERMS = INCIDENTS.filter(({ truth }) => truth.leaders && !truth.elections);
+/** Incidents with one cause, whose truth names only the leaders before and after. */
+export const WITH_LEADERS_ONLY = INCIDENTS.filter(({ truth }) => !truth.leaders && !truth.elections);
+export const WITH_ONE_CAUSE = [...WITH_WON_TERMS, ...WITH_LEADERS_ONLY];
+/** Incidents whose truth gives each election its own cause. */
+export const WITH_CAUSE_PER_ELECTION = INCIDENTS.filter(({ truth }) => truth.elections);
 /** etcd 3.4 without a majority for over a minute, until one member restarts. */
 export const OUTAGES = incidentsIn('outages');
-export const ALL_INCIDENTS = [...INCIDENTS, ...MORE_INCIDENTS];
 
 export function incident(name: string): Incident {
-  return [...ALL_INCIDENTS, ...HARD_INCIDENTS].find((one) => one.name === name)!;
+  return INCIDENTS.find((one) => one.name === name)!;
 }
 
 export function asFiles(

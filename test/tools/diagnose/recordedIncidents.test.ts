@@ -4,7 +4,14 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { raftLab } from '../../main/cli/raftLab';
 import { folderForTest } from '../../folders';
-import { asFiles, HARD_INCIDENTS, INCIDENTS, linesOf, type Incident, type Logs } from './incidents';
+import {
+  asFiles,
+  linesOf,
+  WITH_CAUSE_PER_ELECTION,
+  WITH_WON_TERMS,
+  type Incident,
+  type Logs,
+} from './incidents';
 
 /** The output of `docker compose logs`, saved on Windows. */
 function asComposeLog(logs: Incident['logs']) {
@@ -29,7 +36,7 @@ describe.each([
   ['a file per member', asFiles],
   ['one Compose log', asComposeLog],
 ])('diagnose --json with %s', (_, filesOf) => {
-  it.for(INCIDENTS)('finds the leaders and the cause in $name', async ({ logs, truth, cause }) => {
+  it.for(WITH_WON_TERMS)('finds the leaders and the cause in $name', async ({ logs, truth, cause }) => {
     const { elections } = await diagnose(filesOf(logs));
     expect(leadersOf(elections)).toEqual(truth.leaders);
     expect(elections.map((election) => election.cause).filter((found) => found !== 'startup')).toEqual(
@@ -37,7 +44,7 @@ describe.each([
     );
   });
 
-  it.for(HARD_INCIDENTS)('explains every election in $name', async ({ logs, truth }) => {
+  it.for(WITH_CAUSE_PER_ELECTION)('explains every election in $name', async ({ logs, truth }) => {
     const { elections, clusterSize } = await diagnose(filesOf(logs));
     expect(leadersOf(elections)).toEqual(truth.leaders);
     expect([null, Object.keys(logs).length]).toContain(clusterSize);

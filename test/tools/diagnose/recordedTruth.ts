@@ -1,4 +1,4 @@
-import { ALL_INCIDENTS, HARD_INCIDENTS, linesOf, timesOf } from './incidents';
+import { linesOf, timesOf, WITH_CAUSE_PER_ELECTION, WITH_ONE_CAUSE } from './incidents';
 
 /** What really happened in each recording, from `truth.json` and each member's own whole log. Uses no product code. */
 
@@ -88,4 +88,5 @@ function recording(incident) {
   return { name, system: truth.system, cause, truth, lines, wins, faultsMs, aliases: aliasesOf(incident) };
 }
 
-export const RECORDINGS = [...ALL_INCIDENTS, ...HARD_INCIDENTS].map(recording);
+/** The order decides which recording a seed draws. */
+export const RECORDINGS = [...WITH_ONE_CAUSE, ...WITH_CAUSE_PER_ELECTION].map(recording);

@@ -5,7 +5,7 @@ import type { LoggedSystem } from '../../../src/shared/diagnosis/findings';
 import { parseLine } from '../../../src/tools/diagnose/logs/lineFormats';
 import { STATED_CAUSES, type StatedCause } from '../../../src/tools/diagnose/logs/statedCauses';
 import { TRAITS } from '../../../src/tools/diagnose/systemTraits';
-import { ALL_INCIDENTS, HARD_INCIDENTS, linesOf } from './incidents';
+import { INCIDENTS, linesOf } from './incidents';
 
 const causeOf = (message: string): StatedCause | undefined =>
   STATED_CAUSES.find(({ words }) => words.test(message));
@@ -400,7 +400,7 @@ describe('the table of stated causes', () => {
 });
 
 describe('on recorded logs, the matcher for stated causes', () => {
-  it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS])(
+  it.each(INCIDENTS)(
     'finds in $name only the errors caused by members stopping and joining',
     ({ name, logs }) => {
       const expected = ['refused'];

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { headlineOf } from '../../../src/shared/diagnosis/headline';
 import { currentConfiguration } from '../../../src/tools/diagnose/remedy/currentConfiguration';
 import { fixturePath } from '../../testData';
-import { ALL_INCIDENTS, asFiles, findingsOf, linesOf, timesOf, type Incident } from './incidents';
+import { asFiles, findingsOf, linesOf, timesOf, WITH_ONE_CAUSE, type Incident } from './incidents';
 
 const sample = (name: string): string => readFileSync(fixturePath(`diagnose/excerpts/${name}`), 'utf8');
 const timeAt = (seconds: number): string => new Date(Date.UTC(2026, 0, 5, 8) + 1000 * seconds).toISOString();
@@ -64,7 +64,7 @@ describe('a gap in a log', () => {
     }
   }
 
-  it.each(ALL_INCIDENTS.map((one) => [one.name, one] as const))(
+  it.each(WITH_ONE_CAUSE.map((one) => [one.name, one] as const))(
     'leaves the cause in %s right or unknown',
     async (name, one) => {
       const whole = await findingsOf(asFiles(one.logs));
