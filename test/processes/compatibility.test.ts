@@ -2,10 +2,12 @@ import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { RECIPE } from '../../scripts/compatibility/recipe.mjs';
 import { recordSet } from '../../scripts/compatibility/recordSet.mjs';
+import { expectedOf, readSet, settingsOf } from '../../scripts/compatibility/sets.mjs';
+import { flagsOf } from '../../scripts/compatibility/shapes.mjs';
 import { run } from '../../scripts/lib/run.mjs';
 import { folderForTest } from '../folders';
+import { finishIn } from './terminal';
 
 let folder: string;
 
@@ -27,31 +29,76 @@ async function edit(path: string, change: (json) => void): Promise<void> {
   await writeFile(path, JSON.stringify(json));
 }
 
-/** Records two calls of the release's recipe, on one run, one sweep and one experiment file. */
-async function recordSmallSet(set: string): Promise<void> {
+/** Writes a set that has only flags, words and names of the schema. */
+async function earlierSet(
+  name: string,
+  { flags, words = {}, schema = [] as string[], flagsAnywhere = false },
+) {
+  const set = join(folder, name);
+  const files = {
+    release: { version: '0.0.1', commit: null, borrowed: {}, flagsAnywhere },
+    expected: { runs: {}, sweeps: {}, flags, schema },
+    words,
+  };
+  await mkdir(set);
+  for (const [file, json] of Object.entries(files))
+    await writeFile(join(set, `${file}.json`), JSON.stringify(json));
+  return readSet(set);
+}
+
+/** Records one run, one sweep, one section of the settings, one experiment file and two calls. */
+async function recordSmallSet(set: string, earlier): Promise<void> {
   const experiments = join(folder, 'experiments');
   await mkdir(experiments);
   await writeFile(join(experiments, 'old.yaml'), 'cluster: { nodes: 3 }\n');
-  const { measurePause, check } = RECIPE.callsOn(String);
-  await recordSet(set, {
-    ...RECIPE,
+  const simulated = (line: string) => `${line} --engine simulation --trials 5`.split(' ');
+  const recipe = {
+    stored: { crash: simulated('measure'), sweep: simulated('sweep --vary nodes=3,5') },
+    settings: { theme: 'dark' },
     experiments,
-    stored: { real: RECIPE.stored['crash']!, sweep: RECIPE.stored['simulated-sweep']! },
-    callsOn: () => ({ measurePause: measurePause!, check: check! }),
-  });
+    borrowed: { 'traces/violated.jsonl': 'released/format-2/traces/violated.jsonl' },
+    callsOn: () => ({
+      measurePause: { args: simulated('measure --kind leader-pause --json'), files: true },
+      check: { args: ['check', 'traces/violated.jsonl', '--json'], exit: 1 },
+    }),
+  };
+  await recordSet(set, recipe, earlier);
 }
+
+it('a recorded set leaves out what an earlier set checks as strictly', async () => {
+  const set = join(folder, 'next');
+  const { out } = await finishIn(folder, 'label', '--help');
+  await recordSmallSet(set, [
+    await earlierSet('loose', { flags: { measure: ['--fast'] }, flagsAnywhere: true }),
+    await earlierSet('strict', {
+      flags: { measure: ['--trials'], label: flagsOf(out) },
+      words: { sweep: ['loss'] },
+      schema: ['nodes'],
+    }),
+  ]);
+
+  const recorded = readSet(set);
+  const { flags, schema } = expectedOf(recorded);
+  const among = (list, ...words) => words.filter((word) => list.includes(word));
+  expect(among(flags['measure'], '--fast', '--seed', '--trials')).toEqual(['--fast', '--seed']);
+  expect(flags['sweep']).toContain('--trials');
+  expect(flags).not.toHaveProperty('label');
+  expect(among(recorded.words['sweep'], 'latency', 'loss')).toEqual(['latency']);
+  expect(among(schema, 'cluster', 'nodes')).toEqual(['cluster']);
+  expect(settingsOf(recorded)).toEqual({ theme: 'dark' });
+});
 
 it('a recorded set fails the check for each promise that the build does not keep', async () => {
   const set = join(folder, 'next');
   // The recording fails unless the build passes the new set.
-  await recordSmallSet(set);
+  await recordSmallSet(set, []);
 
   await edit(join(set, 'calls.json'), (calls) => (calls.check.exit = 0));
   await edit(join(set, 'expected.json'), (expected) => {
     const [runId = ''] = Object.keys(expected.runs);
     const { measurePause } = expected.calls;
     expect(expected.flags.measure).toContain('--fast');
-    expected.runs[runId].summary.trials = 51;
+    expected.runs[runId].summary.trials = 6;
     expected.flags = { measure: [...expected.flags.measure, '--removed'] };
     expected.schema.push('removed');
     measurePause.keys['.removed'] = 'number';
@@ -65,7 +112,7 @@ it('a recorded set fails the check for each promise that the build does not keep
   expect(code).toBe(1);
   expect(said.split('\n').filter((line) => line.startsWith('next: '))).toEqual([
     expect.stringMatching(/calls\.check: raft-lab check .* exited with 1/),
-    expect.stringMatching(/-real\.summary\.trials: was 51, is 50$/),
+    expect.stringMatching(/-crash\.summary\.trials: was 6, is 5$/),
     'next: schema.removed: gone',
     'next: calls.measurePause.removed: gone',
     'next: calls.measurePause.trials.csv.removed: the column is gone',

@@ -3,8 +3,8 @@ import { release } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { neutralise, privateWordsIn } from '../../../scripts/compatibility/privacy.mjs';
-import { settingsToRecord } from '../../../scripts/compatibility/recordSet.mjs';
-import { inputsOf, releasedSets } from '../../../scripts/compatibility/sets.mjs';
+import { RECIPE } from '../../../scripts/compatibility/recipe.mjs';
+import { inputsOf, releasedSets, settingsOf } from '../../../scripts/compatibility/sets.mjs';
 import { preferencesSchema } from '../../../src/shared/contract/preferences';
 import { folderForTest } from '../../folders';
 
@@ -31,8 +31,9 @@ it.each([
   expect(inputs[8] === inputs[9]).toBe(isSame);
 });
 
-it('the next set has every section of the settings: add a new one to NEW_SETTINGS', () => {
-  expect(Object.keys(settingsToRecord()).sort()).toEqual(Object.keys(preferencesSchema.shape).sort());
+it('every section of the settings is in a released set, or else must be added to the recipe', () => {
+  const covered = Object.assign({}, ...releasedSets().map(settingsOf), RECIPE.settings);
+  expect(Object.keys(covered).sort()).toEqual(Object.keys(preferencesSchema.shape).sort());
 });
 
 it.each(['/scratch/a+b', String.raw`C:\Users\Name\Temp`])(
