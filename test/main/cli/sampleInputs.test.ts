@@ -1,7 +1,7 @@
 // @module-tag slow
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { folderForSuite } from '../../folders';
@@ -14,6 +14,7 @@ const patterns = z.array(z.string().transform((text) => new RegExp(text, 'i'))).
 const outcome = z.strictObject({ code: z.int().default(0), shows: patterns, hides: patterns });
 const sampleCase = outcome.extend({ name: z.string(), args: z.array(z.string()), or: outcome.optional() });
 
+const PATH = /\{([^}]+)\}/g;
 const COMMANDS = readdirSync(fixturePath('')).filter((name) => existsSync(fixturePath(`${name}/cases.json`)));
 if (COMMANDS.length === 0) throw new Error('No folder of test/fixtures has a cases.json.');
 
@@ -38,8 +39,18 @@ function casesOf(command: string) {
 
 function expand(word: string, command: string): string {
   return word
-    .replace(/\{([^}]+)\}/g, (_, name: string) => join(fixtures, command, name))
+    .replace(PATH, (_, name: string) => join(fixtures, command, name))
     .replace(/<([^>]+)>/g, (_, name: string) => readFileSync(join(fixtures, command, name), 'utf8'));
+}
+
+/** Removes the folders of a case's files, whose names, such as `etcd` or `ping`, must not satisfy a pattern. */
+function withoutFolders({ code, out, err }: Said, args: string[], command: string): Said {
+  const folders = Array.from(
+    args.join(' ').matchAll(PATH),
+    ([, name = '']) => dirname(join(fixtures, command, name)) + sep,
+  );
+  const without = (text: string) => folders.reduce((rest, path) => rest.replaceAll(path, ''), text);
+  return { code, out: without(out), err: without(err) };
 }
 
 function mismatches({ code, out, err }: Said, expected: z.infer<typeof outcome>): string[] {
@@ -62,7 +73,8 @@ describe.each(COMMANDS)('%s', (command) => {
     '%s',
     async (_, { args, or, ...expected }) => {
       expect(args[0]).toBe(command);
-      const said = await raftLab('', ...args.map((word) => expand(word, command)));
+      const printed = await raftLab('', ...args.map((word) => expand(word, command)));
+      const said = withoutFolders(printed, args, command);
       const accepted = or !== undefined && mismatches(said, or).length === 0 ? or : expected;
       expect(mismatches(said, accepted), said.out + said.err).toEqual([]);
     },
