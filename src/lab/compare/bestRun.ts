@@ -4,7 +4,7 @@ import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { taskOf } from '../../shared/pools/method';
 import { competes, wayOf } from '../../shared/pools/pool';
 import { judgedRange } from '../../shared/pools/rangeRows';
-import { verdictInWords } from '../../shared/pools/rangeVerdictWords';
+import { verdictInWords, whyNoneIsLeft } from '../../shared/pools/rangeVerdictWords';
 import type { Result } from '../../shared/pools/result';
 import { timeoutsOf } from '../../shared/predict/advice';
 import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
@@ -15,7 +15,7 @@ import { risks } from '../predict/predict';
 
 /**
  * Names the best of several runs by the rule and in the words of the Live screen. Returns null unless each run has
- * other timeouts and they differ in nothing else, or if the rule leaves only fragile ranges.
+ * other timeouts and they differ in nothing else, or if the trials are too few.
  */
 export async function bestRun(results: readonly Result[], baseline: Result): Promise<BestRange | null> {
   const kinds = (keyOf: (result: Result) => unknown): number =>
@@ -33,17 +33,18 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
     }),
   );
   const unstable = judged.filter(({ risk }) => risk === 'unstable').map(({ id }) => id);
-  const whyNone = whyAllUnstable(judged);
+  const verdict = bestMeasured(judged);
+  const whyNone =
+    whyAllUnstable(judged) ?? (verdict?.losers.length === judged.length ? whyNoneIsLeft(verdict) : null);
   if (whyNone !== null) {
     return {
       headline: 'No range is recommended.',
       why: capitalised(whyNone),
       best: [],
-      losers: unstable,
+      losers: judged.map(({ id }) => id),
       unstable,
     };
   }
-  const verdict = bestMeasured(judged);
   const chosen = verdict && chosenRange(verdict);
   if (!chosen) return null;
   const current = timeoutsOf(baseline.experiment.cluster);

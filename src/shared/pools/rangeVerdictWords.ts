@@ -37,15 +37,29 @@ interface Context extends VerdictSubjects {
   readonly nameOf: (range: JudgedRange) => string;
 }
 
+/** Returns a function that names a range by its timeouts, and by its heartbeat too if another has the same ones. */
+function namesIn({ best, losers }: RangesVerdict): Context['nameOf'] {
+  const all = [...best, ...losers.map(({ range }) => range)];
+  return ({ timeouts }) => {
+    const isAmbiguous = all.filter((one) => rangeInWords(one.timeouts) === rangeInWords(timeouts)).length > 1;
+    return (isAmbiguous ? settingInWords : rangeInWords)(timeouts);
+  };
+}
+
+/** Says why each range loses, for a verdict whose last ranges were fragile. */
+export function whyNoneIsLeft(verdict: RangesVerdict): string {
+  const nameOf = namesIn(verdict);
+  return sentences(
+    ...verdict.losers.map((lost) => whyLost(lost, { chosen: lost.range, nameOf })),
+    'Try a range whose maximum is twice its minimum.',
+  );
+}
+
 /** Words a verdict. A figure that seems to speak against it is named as a cost, or as within chance. */
 export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
   const { best, losers } = verdict;
   const { chosen, current, recommended } = subjects;
-  const all = [...best, ...losers.map(({ range }) => range)];
-  const nameOf = ({ timeouts }: JudgedRange): string => {
-    const isAmbiguous = all.filter((one) => rangeInWords(one.timeouts) === rangeInWords(timeouts)).length > 1;
-    return (isAmbiguous ? settingInWords : rangeInWords)(timeouts);
-  };
+  const nameOf = namesIn(verdict);
   const context = { ...subjects, nameOf };
   const lostAt = (timeouts: Timeouts | null) => losers.find(({ range }) => same(range.timeouts, timeouts));
   const lostCurrent = lostAt(current);
@@ -160,7 +174,7 @@ function tailInWords(other: JudgedRange, { chosen, badDayMsOf }: Context): strin
   );
 }
 
-function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Context): string {
+function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Pick<Context, 'chosen' | 'nameOf'>): string {
   const rival = to.includes(chosen) ? chosen : (to[0] ?? chosen);
   const than = rival === chosen ? '' : ` than ${nameOf(rival)}`;
   const name = nameOf(range);

@@ -50,6 +50,15 @@ it('a faster but fragile range is not best, and ranges that measure alike tie', 
   expect((await compared([await stored(320, 202), usual])).lead).toMatch(/ ties with /);
 });
 
+it('a comparison that leaves only a fragile range recommends none, and says why each loses', async () => {
+  const runIds = [await stored(200, 160), await stored(900, 600)];
+  const { ranges, lead } = await compared(runIds);
+  expect([lead, ranges.best, ranges.losers]).toEqual(['No range is recommended.', [], runIds]);
+  expect(ranges.why).toMatch(
+    /^150–900 ms has a longer p99 downtime than 150–200 ms.* 150–200 ms is fragile.* Try a range/,
+  );
+});
+
 it('a quicker range that fails without a site is not best, even if no other range holds', async () => {
   const regions = { places: parsePlaces('us-east+london+singapore'), preVote: true, checkQuorum: true };
   const from = (electionTimeoutMinMs) => ({ cluster: { ...regions, electionTimeoutMinMs } });
