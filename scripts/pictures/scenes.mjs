@@ -56,7 +56,7 @@ async function numberPanels(page) {
         const { left, top } = panel.getBoundingClientRect();
         const label = panel.ownerDocument.createElement('div');
         label.textContent = String(number);
-        label.style.cssText = `${style}; left: ${left}px; top: ${top + 2}px`;
+        label.style.cssText = `${style}; left: ${left + 4}px; top: ${top + 2}px`;
         panel.ownerDocument.body.append(label);
       },
       { number: i + 1, style: NUMBER_STYLE },
