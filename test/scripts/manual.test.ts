@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { MAX_ANIMATION_BYTES } from '../../scripts/pictures/animation.mjs';
 import { SCENES } from '../../scripts/pictures/scenes.mjs';
+import { FIRST_ENVIRONMENT } from '../../src/renderer/state/advisor/environment';
 import { MANUAL_PAGES } from '../../src/renderer/state/view/viewStore';
 
 const ROOT = new URL('../../', import.meta.url);
@@ -43,6 +44,13 @@ it.each(Object.entries(MANUAL_PAGES))(
     expect(Object.keys(SCENES)).toContain(picture);
   },
 );
+
+it('the table of defaults has the environment that the Advisor assumes', () => {
+  const { roundTripMs, roundTripP99Ms, lossPercent, persistMs, persistP99Ms } = FIRST_ENVIRONMENT;
+  expect(read('docs/inputs.md').replaceAll(/ +/g, ' ')).toContain(
+    `| The Advisor for a system | ${roundTripMs / 2} ms, p99 ${roundTripP99Ms / 2} ms, with ${lossPercent}% loss | ${persistMs} ms, p99 ${persistP99Ms} ms |`,
+  );
+});
 
 it('the README shows an animation that is within its size limit', () => {
   const [, path] = /^!\[.+\]\((.+\.gif)\)$/m.exec(read('README.md'))!;
