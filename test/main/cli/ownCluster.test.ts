@@ -57,7 +57,10 @@ describe('the line on jitter', () => {
   });
 
   it('names the cell of a sweep that it is about', async () => {
-    const { err } = await raftLab('sweep --engine simulation --latency 15 --trials 20 --vary nodes=3,9');
+    const { err } = await raftLab(
+      'sweep --engine simulation --latency 15 --trials 20 --vary nodes=3,9 --out',
+      join(out, 'sweeps'),
+    );
     expect(err).toContain('For nodes 9: a constant latency is the best case');
   });
 
