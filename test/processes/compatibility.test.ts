@@ -1,19 +1,16 @@
-import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { appendFile, cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { recordSet } from '../../scripts/compatibility/recordSet.mjs';
 import { expectedOf, readSet, settingsOf } from '../../scripts/compatibility/sets.mjs';
 import { flagsOf } from '../../scripts/compatibility/shapes.mjs';
 import { run } from '../../scripts/lib/run.mjs';
-import { folderForTest } from '../folders';
+import { folderForSuite, folderForTest } from '../folders';
 import { finishIn } from './terminal';
 
-let folder: string;
-
-beforeEach(() => {
-  folder = folderForTest();
-});
+const folder = folderForSuite();
+const recording = join(folder, 'next');
 
 async function compatibility(...args: string[]) {
   let said = '';
@@ -65,10 +62,10 @@ async function recordSmallSet(set: string, earlier): Promise<void> {
   await recordSet(set, recipe, earlier);
 }
 
-it('a recorded set leaves out what an earlier set checks as strictly', async () => {
-  const set = join(folder, 'next');
+// The recording fails unless the build passes the new set.
+beforeAll(async () => {
   const { out } = await finishIn(folder, 'label', '--help');
-  await recordSmallSet(set, [
+  await recordSmallSet(recording, [
     await earlierSet('loose', { flags: { measure: ['--fast'] }, flagsAnywhere: true }),
     await earlierSet('strict', {
       flags: { measure: ['--trials'], label: flagsOf(out) },
@@ -76,8 +73,10 @@ it('a recorded set leaves out what an earlier set checks as strictly', async () 
       schema: ['nodes'],
     }),
   ]);
+});
 
-  const recorded = readSet(set);
+it('a recorded set leaves out what an earlier set checks as strictly', () => {
+  const recorded = readSet(recording);
   const { flags, schema } = expectedOf(recorded);
   const among = (list, ...words) => words.filter((word) => list.includes(word));
   expect(among(flags['measure'], '--fast', '--seed', '--trials')).toEqual(['--fast', '--seed']);
@@ -89,9 +88,8 @@ it('a recorded set leaves out what an earlier set checks as strictly', async () 
 });
 
 it('a recorded set fails the check for each promise that the build does not keep', async () => {
-  const set = join(folder, 'next');
-  // The recording fails unless the build passes the new set.
-  await recordSmallSet(set, []);
+  const set = join(folderForTest(), 'next');
+  await cp(recording, set, { recursive: true });
 
   await edit(join(set, 'calls.json'), (calls) => (calls.check.exit = 0));
   await edit(join(set, 'expected.json'), (expected) => {
