@@ -24,6 +24,15 @@ it('leader-crash: the chosen leader crashes, and votes take the round trip betwe
   }
 });
 
+it('leader-crash: a fault that is due after the recovery is reported as skipped', async () => {
+  const timeline = [
+    { atMs: 0, action: { type: 'isolate', node: 'oldLeader' } },
+    { atMs: 600_000, action: { type: 'heal' } },
+  ];
+  const { trials } = await play({ trials: 1, conditions: { timeline } });
+  expect(trials[0].skippedFaults).toBe('heal@600000:trialEnded');
+});
+
 it('cold-start: all nodes start from disk in their saved terms and elect a leader', async () => {
   const { trials } = await play({ kind: 'cold-start' });
   for (const trial of trials) {

@@ -5,18 +5,16 @@ import type { NodeId } from '../../shared/basics/ids';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { Conditions } from '../../shared/experiment/conditions';
 import type { FaultSchedule } from '../../shared/experiment/faultSchedule';
-import { skippedEntry } from '../../shared/experiment/skippedFaults';
 import type { Cluster } from '../cluster/cluster';
 import { changesLinks } from '../cluster/linkFaults';
 import { LEAD_MS } from '../cluster/network';
 import { perform } from '../faults/actions';
 import { namesLeader, ScheduleTargets, type ResolvedFault } from '../faults/resolveTargets';
 import { ImpossibleFault, nodesOf } from '../faults/rules';
+import { ScheduleLog, type ScheduledFault } from '../faults/scheduleLog';
 import type { Disturbance } from '../trial/trialObserver';
 import type { SetAlarm } from './alarmClock';
 import { untilFound } from './waiting';
-
-type Scheduled = FaultSchedule[number];
 
 /** A scheduled fault's due time and actual start time, cluster ms. `beganMs` is null until it starts. */
 interface FaultTime {
@@ -28,8 +26,7 @@ interface FaultTime {
 const START_PATIENCE_MS = 60_000;
 
 export class FaultScheduler {
-  /** Descriptions of the faults that could not be injected, for the `skipped_faults` CSV column. */
-  readonly skipped: string[] = [];
+  readonly log: ScheduleLog;
   readonly #cluster: Cluster;
   readonly #conditions: Conditions;
   readonly #setAlarm: SetAlarm;
@@ -48,6 +45,7 @@ export class FaultScheduler {
     setAlarm: SetAlarm,
     onChange: (fromMs: number) => void,
   ) {
+    this.log = new ScheduleLog(conditions.timeline);
     this.#cluster = cluster;
     this.#conditions = conditions;
     this.#setAlarm = setAlarm;
@@ -60,6 +58,7 @@ export class FaultScheduler {
       this.#cancels.push(
         this.#setAlarm(Math.max(scheduledMs + startMs, this.#cluster.clock.nowMs()), () => {
           began();
+          this.log.reach(scheduled);
           this.#perform(scheduled, oldLeader).catch((error: unknown) => {
             this.#skip(scheduled, error);
           });
@@ -89,7 +88,7 @@ export class FaultScheduler {
     for (const cancel of this.#cancels) cancel();
   }
 
-  async #perform({ action }: Scheduled, oldLeader: NodeId | null): Promise<void> {
+  async #perform({ action }: ScheduledFault, oldLeader: NodeId | null): Promise<void> {
     const fault = this.#targets.resolve(action, { leader: this.#cluster.members.leader, oldLeader });
     const [node] = changesLinks(fault) ? [] : fault.type === 'add' ? [fault.node] : nodesOf(fault);
     if (node === undefined || !(this.#waiting.get(node)?.isIdle === false || this.#isStarting(node))) {
@@ -129,9 +128,10 @@ export class FaultScheduler {
     return { ...fault, delay: own?.delay ?? null };
   }
 
-  #skip({ action, atMs }: Scheduled, error: unknown): void {
+  #skip(scheduled: ScheduledFault, error: unknown): void {
     if (this.#stop.signal.aborted) return;
-    this.skipped.push(skippedEntry(action, atMs, error instanceof ImpossibleFault ? error.reason : 'failed'));
+    const { action, atMs } = scheduled;
+    this.log.skip(scheduled, error instanceof ImpossibleFault ? error.reason : 'failed');
     this.#cluster.events.report({
       kind: 'measure',
       node: null,
@@ -146,7 +146,7 @@ export class FaultScheduler {
  * or membership change. A link change that targets `leader` or `sameLeader` never starts before any earlier fault.
  * @returns the faults in order, each with its start time in ms after the disturbance
  */
-function withStartTimes(schedule: FaultSchedule): (readonly [Scheduled, number])[] {
+function withStartTimes(schedule: FaultSchedule): (readonly [ScheduledFault, number])[] {
   let [latestMs, barrierMs] = [-Infinity, -Infinity];
   return schedule
     .toSorted((a, b) => a.atMs - b.atMs)
@@ -162,6 +162,6 @@ function withStartTimes(schedule: FaultSchedule): (readonly [Scheduled, number])
     });
 }
 
-function followsLeader(action: Scheduled['action']): boolean {
+function followsLeader(action: ScheduledFault['action']): boolean {
   return namesLeader(action) || Object.values(action).includes('sameLeader');
 }

@@ -274,8 +274,8 @@ export class TrialAttempt {
   }
 
   get context(): TrialContext {
-    const { skipped, lateMs: faultLateMs } = this.#faultScheduler;
-    return { faults: this.faultHistory, skipped, faultLateMs, ...this.#options.context };
+    const { log, lateMs: faultLateMs } = this.#faultScheduler;
+    return { faults: this.faultHistory, skipped: log.skipped, faultLateMs, ...this.#options.context };
   }
 
   /** Builds the records of a trial that recovered or reached its time cap. @throws SpoiledTrial to ask for a retry */

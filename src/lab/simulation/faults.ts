@@ -1,8 +1,7 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import type { FaultAction } from '../../shared/experiment/faultSchedule';
-import { skippedEntry } from '../../shared/experiment/skippedFaults';
 import { ScheduleTargets, type ResolvedFault } from '../faults/resolveTargets';
 import { ImpossibleFault, nodesOf } from '../faults/rules';
+import { ScheduleLog, type ScheduledFault } from '../faults/scheduleLog';
 import { FaultHistory, faultStateOf, liveServers } from '../trial/faultHistory';
 import { effectOf } from '../trial/traceCollector';
 import type { TrialSimulator } from './trialSimulator';
@@ -23,14 +22,14 @@ export class SimulatedFaults {
   readonly #faults: VirtualFaults;
   readonly #targets = new ScheduleTargets();
   readonly history: FaultHistory;
-  /** Scheduled faults that could not be performed, as entries of the `skipped_faults` column. */
-  readonly skipped: string[] = [];
+  readonly log: ScheduleLog;
   /** The leader at the start of the trial, or null if there was none. */
   oldLeader: NodeId | null = null;
 
   constructor(simulator: TrialSimulator, listener: FaultListener) {
     this.#simulator = simulator;
     this.#listener = listener;
+    this.log = new ScheduleLog(simulator.experiment.conditions.timeline);
     this.#faults = new VirtualFaults({
       cluster: simulator.cluster,
       servers: simulator.servers,
@@ -65,12 +64,14 @@ export class SimulatedFaults {
   }
 
   /** Performs a fault of the fault schedule, or records why it is impossible. */
-  performScheduled(action: FaultAction, atMs: number): void {
+  performScheduled(scheduled: ScheduledFault): void {
+    const { action } = scheduled;
+    this.log.reach(scheduled);
     try {
       this.perform(this.#targets.resolve(action, { leader: this.#faults.leader, oldLeader: this.oldLeader }));
     } catch (error) {
       if (!(error instanceof ImpossibleFault)) throw error;
-      this.skipped.push(skippedEntry(action, atMs, error.reason));
+      this.log.skip(scheduled, error.reason);
     }
   }
 

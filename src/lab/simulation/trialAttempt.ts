@@ -111,9 +111,9 @@ export class TrialAttempt {
 
   /** Schedules the experiment's faults. @param fromMs time of the disturbance, from which their offsets count */
   planFaults(fromMs: number): void {
-    for (const { atMs, action } of this.simulator.experiment.conditions.timeline) {
-      this.simulator.cluster.plan(fromMs + atMs, () => {
-        this.faults.performScheduled(action, atMs);
+    for (const scheduled of this.simulator.experiment.conditions.timeline) {
+      this.simulator.cluster.plan(fromMs + scheduled.atMs, () => {
+        this.faults.performScheduled(scheduled);
       });
     }
   }
@@ -164,6 +164,10 @@ export class TrialAttempt {
   }
 
   #context(trial: number): TrialContext {
-    return { ...this.simulator.context(trial), faults: this.faults.history, skipped: this.faults.skipped };
+    return {
+      ...this.simulator.context(trial),
+      faults: this.faults.history,
+      skipped: this.faults.log.skipped,
+    };
   }
 }

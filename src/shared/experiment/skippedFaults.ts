@@ -17,6 +17,7 @@ const REASONS = {
   noChange: 'it would have changed nothing',
   invalid: 'it named the same node twice',
   failed: 'it failed',
+  trialEnded: 'the trial had already ended',
 } as const;
 export type SkipReason = keyof typeof REASONS;
 

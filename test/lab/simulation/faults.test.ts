@@ -27,6 +27,22 @@ it('a skipped fault is recorded in each trial, counted in the summary, and descr
   expect(skippedInSweep([{ summary }, { summary: other }, { summary }])[0]).toContain('in 6 of 10 trials');
 });
 
+it('a fault that is due after the recovery is reported in just the trials that it misses', () => {
+  const experiment = simulated({
+    trials: 50,
+    conditions: { timeline: [at(150, { type: 'crash', node: 'oldLeader' })] },
+  });
+  const trials = trialsOf(experiment);
+  const missed = trials.filter(({ skippedFaults }) => skippedFaults === 'crash@150:trialEnded');
+  expect(missed).toEqual(trials.filter(({ downtimeMs }) => downtimeMs < 150));
+  expect(skippedFaultsInWords(summaryOf(experiment))).toEqual(
+    expect.arrayContaining([
+      `The crash at 150 ms was skipped in ${missed.length} of 50 trials: the trial had already ended.`,
+      `The crash at 150 ms was skipped in ${50 - missed.length} of 50 trials: the node was not running.`,
+    ]),
+  );
+});
+
 it('a leader crash in pause mode leaves a leader that can resume', () => {
   const conditions = { timeline: [at(10, { type: 'resume', node: 'oldLeader' })] };
   const skipped = (crash: string) => trialsOf(simulated({ trials: 1, crash, conditions }))[0]?.skippedFaults;
