@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { RunRecorder } from '../../src/lab/runs/recorder';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
-import { withChargedWrites } from '../../src/shared/experiment/chargedWrites';
+import { withFlush } from '../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { trialWith } from '../lab/trial/trials';
 import type { LabWindow } from './labWindow';
@@ -14,7 +14,7 @@ export async function storeComparison(runsFolder: string): Promise<void> {
     [20, 300, 5],
   ]) {
     const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs, latency: { kind: 'fixed', ms } };
-    const experiment = withChargedWrites(experimentSchema.parse({ cluster, trials: 1000, fast: true }));
+    const experiment = withFlush(experimentSchema.parse({ cluster, trials: 1000, fast: true }), false);
     const recorder = await RunRecorder.create(runsFolder, experiment, { version: '1' });
     for (let trial = 0; trial < 1000; trial++) {
       const splitTerms = Number(trial % splitEvery === 0);

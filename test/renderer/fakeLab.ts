@@ -1,4 +1,5 @@
 import { splitProbability } from '../../src/shared/cluster/splitProbability';
+import { withFlush } from '../../src/shared/experiment/chargedWrites';
 import { FIGURE_16_LINES } from '../../src/shared/reference/figure16';
 import type { Advice, AdviceRequest } from '../../src/shared/predict/advice';
 import type { Action } from '../../src/shared/cluster/action';
@@ -66,7 +67,6 @@ import { FakeExports } from './fakeExports';
 import { FakeScenarios } from './fakeScenarios';
 import { FakeSweeps, HERE } from './fakeSweeps';
 import { threeServers } from './timeline/trace';
-import { withChargedWrites } from '../../src/shared/experiment/chargedWrites';
 import { describeCluster } from '../../src/shared/predict/description';
 
 export interface FakeOptions {
@@ -384,7 +384,7 @@ export class FakeLab implements LabApi {
     this.calls.push({ name: 'measure', argument });
     this.comparison = null;
     const { timeLimitMs, target, flush, ...request } = argument;
-    const withDisk = (experiment) => (flush === true ? experiment : withChargedWrites(experiment));
+    const withDisk = (experiment) => withFlush(experiment, flush === true);
     if (this.cluster === null) return Promise.reject(new Error('No cluster is running.'));
     const runId = `2026-11-21T08-00-0${this.runs.length}Z-leader-crash`;
     this.cluster.tell('measure', null, `measuring: ${request.trials} leader crashes`, 'measure');

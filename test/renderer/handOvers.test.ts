@@ -11,7 +11,7 @@ import { useApplying } from '../../src/renderer/state/tuning/useApplying';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
 import { windowPreferencesSchema } from '../../src/shared/contract/preferences';
 import { delayWithTail } from '../../src/shared/delays/delayTail';
-import { withFast, withFlushes } from '../../src/shared/experiment/chargedWrites';
+import { withFast, withFlush } from '../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { diagnosisOf } from '../tools/diagnose/findings';
 import { findingsOf } from '../tools/diagnose/incidents';
@@ -131,7 +131,7 @@ it('the Advisor and a new sweep say that they leave out a slow disk on one node'
 it.each([
   [
     'flushed',
-    (run) => withFlushes(withFast(run, true)),
+    (run) => withFlush(withFast(run, true), true),
     { fast: true, flush: true },
     'Flush to disk is now on.',
   ],

@@ -3,6 +3,7 @@ import { LabService } from '../../src/service/labService';
 import { nextTraceEvery } from '../../src/service/cluster/liveCluster';
 import { serverIds } from '../../src/shared/basics/ids';
 import type { NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
+import { durabilityOf } from '../../src/shared/experiment/chargedWrites';
 import { DEFAULT_CONDITIONS } from '../../src/shared/experiment/conditions';
 import type { LabFrame } from '../../src/shared/contract/contract';
 import type { MeasurementProgress } from '../../src/shared/contract/measurement';
@@ -266,7 +267,9 @@ describe('a measurement', () => {
     const persist = { kind: 'fixed', ms } as const;
     await lab.api.retune({ persist });
     await lab.api.measure({ ...REQUEST, ...mode });
-    expect(backend.task!.experiment).toMatchObject({ cluster: { durability }, environment: { persist } });
+    const { experiment } = backend.task!;
+    expect(experiment).toMatchObject({ cluster: { durability: 'fsync' }, environment: { persist } });
+    expect(durabilityOf(experiment)).toBe(durability);
   });
 
   it('records per-node and per-link conditions, and is predicted for the voting nodes', async () => {

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { monotonicMs } from '../../shared/basics/time';
 import { medianOf } from '../../shared/delays/delayTail';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
+import { durabilityOf } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { narrowRangesWarning } from '../../shared/predict/addedDelay';
 import { hostingFor } from './hosting';
@@ -23,7 +24,7 @@ export async function warningBeforeTrials(
   folder: string,
 ): Promise<string | null> {
   const own = experiments.filter(({ system }) => system === undefined);
-  const syncs = ({ cluster }: Experiment): boolean => cluster.durability === 'fsync';
+  const syncs = (experiment: Experiment): boolean => durabilityOf(experiment) === 'fsync';
   // Ignore a failed probe: an unwritable disk fails the run later with a better message.
   const writeMs = own.some(syncs) ? await durableWriteMs(folder).catch(() => 0) : 0;
   return narrowRangesWarning(

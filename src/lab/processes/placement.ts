@@ -4,6 +4,7 @@ import type { Hosting } from '../../shared/cluster/control/hosted';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import { mostPerSecond } from '../../shared/cluster/load';
+import { durabilityOf } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { stretchOf } from '../../shared/experiment/stretching';
@@ -109,7 +110,7 @@ function staggered(start: Placement['start'], signal: AbortSignal): Placement['s
       return start(experiment, ...rest);
     });
     // Await starts of unknown duration: the first cluster spawns the host processes, and fsync blocks them.
-    const isAwaited = previous === null || experiment.cluster.durability === 'fsync';
+    const isAwaited = previous === null || durabilityOf(experiment) === 'fsync';
     turn = isAwaited
       ? started.catch(() => undefined)
       : previous.then(() => sleep(START_GAP_MS * experiment.cluster.nodes));

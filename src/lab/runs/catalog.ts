@@ -2,6 +2,7 @@ import { cached } from '../../shared/basics/cache';
 import { canonical } from '../../shared/basics/same';
 import { searchedText, searchFor } from '../../shared/basics/search';
 import { SerialQueue } from '../../shared/basics/serialQueue';
+import { asRun } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { stretchOf } from '../../shared/experiment/stretching';
 import { methodOf, taskOf } from '../../shared/pools/method';
@@ -99,7 +100,7 @@ export class RunCatalog {
 /** Equal for experiments whose runs `poolsOf` would put into one row, as far as the settings alone tell. */
 function rowKey(experiment: Experiment): string {
   return canonical([
-    setupKey(setupOf(experiment)),
+    setupKey(setupOf(asRun(experiment))),
     beyondSetup(experiment),
     taskOf(experiment),
     methodOf(experiment),

@@ -2,7 +2,8 @@ import { isRecord } from '../../shared/basics/isRecord';
 import { issuesInWords } from '../../shared/basics/issues';
 import { MAX_RESTORED_SAMPLES, tooMany } from '../../shared/basics/limits';
 import { distributionSchema } from '../../shared/delays/distribution';
-import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
 import { restoreSamples, thinBuckets, thinnedSamplesSchema, thinSamples } from './thinnedDelays';
 
 /** This file writes and reads the `experiment` field of a trials CSV, which is one JSON value. */
@@ -56,7 +57,7 @@ export function experimentInField(json: unknown): ExperimentCopy | { readonly pr
 }
 
 function validated(json: unknown): ExperimentCopy | { readonly problem: string } {
-  const parsed = experimentSchema.safeParse(json);
+  const parsed = storedExperimentSchema.safeParse(json);
   return parsed.success ? { experiment: parsed.data } : { problem: issuesInWords(parsed.error) };
 }
 

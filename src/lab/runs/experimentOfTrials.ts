@@ -9,6 +9,7 @@ import { formatPlaces, parsePlaces } from '../../shared/delays/placesText';
 import { crashOf, experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { columnOf, type CsvValue } from '../../shared/basics/csv';
@@ -145,7 +146,7 @@ function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile):
     if (clusterKey === undefined) given[column.path] = value;
     else cluster[clusterKey] = value;
   }
-  const parsed = experimentSchema.safeParse(given);
+  const parsed = storedExperimentSchema.safeParse(given);
   if (!parsed.success) throw new LabError('bad-file', `Line ${row.line}: ${issuesInWords(parsed.error)}.`);
   return {
     experiment: parsed.data,

@@ -1,9 +1,10 @@
 import { arch, cpus, platform, release, totalmem } from 'node:os';
 import { z } from 'zod';
 import { plainLine } from '../../shared/basics/plainLine';
+import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
 import type { Origin } from '../../shared/results/runs/run';
 import { plural } from '../../shared/basics/format';
-import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import type { Experiment } from '../../shared/experiment/experiment';
 
 /** Schema fields for the software versions and the machine on which a run or sweep was recorded. */
 export const recordedOnShape = {
@@ -32,7 +33,7 @@ export const experimentFileSchema = z.object({
   /** The run's start time in UTC, ISO 8601. */
   startedAt: z.iso.datetime(),
   seed: z.int(),
-  experiment: experimentSchema,
+  experiment: storedExperimentSchema,
   /** Paths of the settings that an imported run's CSV did not record. Undefined unless the settings come from a CSV. */
   unknownSettings: z.array(z.string()).readonly().optional(),
   /** Set if the experiment comes from a CSV in which its measured delays were thinned. */

@@ -2,8 +2,9 @@ import { statSync } from 'node:fs';
 import { sep } from 'node:path';
 import { z } from 'zod';
 import { cached } from '../../shared/basics/cache';
-import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import type { Experiment } from '../../shared/experiment/experiment';
 import { experimentFields, seedSchema } from '../../shared/experiment/fields';
+import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
 import type { RunHead, RunInfo } from '../../shared/results/runs/run';
 import { titleOfRun } from '../../shared/results/runs/title';
 import { inSlices } from '../basics/inSlices';
@@ -87,11 +88,11 @@ function sharingSettings(): z.ZodType<ExperimentFile> {
   const own = z.looseObject({ seed: seedSchema, name: experimentFields.shape.name.unwrap() });
   const shared = own.transform(({ seed, name, ...settings }, context) => {
     const key = JSON.stringify(settings);
-    if (!parsed.has(key)) parsed.set(key, experimentSchema.safeParse(settings).data);
+    if (!parsed.has(key)) parsed.set(key, storedExperimentSchema.safeParse(settings).data);
     const experiment = parsed.get(key);
     if (experiment !== undefined) return { ...experiment, seed, name };
     context.addIssue({ code: 'custom', message: 'invalid settings' });
     return z.NEVER;
   });
-  return experimentFileSchema.extend({ experiment: z.union([shared, experimentSchema]) });
+  return experimentFileSchema.extend({ experiment: z.union([shared, storedExperimentSchema]) });
 }

@@ -1,6 +1,7 @@
 import type { Retune } from '../../shared/cluster/settings';
 import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { violationInWords } from '../../shared/safety/safetyReport';
 import { derivedSeed } from '../basics/seeds';
 import type { Cluster } from '../cluster/cluster';
@@ -74,7 +75,7 @@ export async function measureVisits(plan: VisitPlan, options: ParallelClustersOp
 
 /** Returns a key that is equal for experiments that can run on the same cluster. */
 export function processesOf(experiment: Experiment): string {
-  const { nodes, durability } = experiment.cluster;
+  const { nodes, durability } = settingsOf(experiment);
   return `${nodes} ${durability} ${stretchOf(experiment).factor}`;
 }
 

@@ -15,6 +15,7 @@ import {
   type MeasurementProgress,
   type MeasurementRequest,
 } from '../../shared/contract/measurement';
+import { withFlush } from '../../shared/experiment/chargedWrites';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { asExperimentFields } from '../../shared/experiment/liveSettings';
 import { defaultSeed } from '../../shared/experiment/seed';
@@ -39,7 +40,6 @@ import { labelAt } from '../../shared/settings/describe';
 import { capitalised } from '../../shared/basics/format';
 import { nodeLetter } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
-import { withChargedWrites } from '../../shared/experiment/chargedWrites';
 
 /** Longest wait for a learner to catch up before a measurement starts without it, ms. */
 const CATCH_UP_MS = 5000;
@@ -278,7 +278,7 @@ function experimentOn(
   });
   if (parsed.success) {
     const experiment = withDefaultCap(
-      flush === true ? parsed.data : withChargedWrites(parsed.data, Boolean(cluster.settings.persist)),
+      withFlush(parsed.data, flush === true, cluster.settings.persist ?? null),
     );
     requireLeader(experiment);
     return withStretch(experiment);

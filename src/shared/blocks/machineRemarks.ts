@@ -1,3 +1,4 @@
+import { asRun } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
 import { surprisesIn } from '../results/surprises';
@@ -13,7 +14,8 @@ import { isNone } from '../delays/distribution';
 const FAST =
   'Fast mode: many clusters shared one process per node, and a crash dropped the leader’s instance instead of killing its process.';
 
-function fastRemark({ cluster, environment }: Experiment, varied: readonly string[] = []): string {
+function fastRemark(experiment: Experiment, varied: readonly string[] = []): string {
+  const { cluster, environment } = asRun(experiment);
   if (varied.includes('durability') || cluster.durability === 'memory') return FAST;
   if (cluster.durability === 'fsync')
     return `${FAST} Writes were flushed to a disk that all clusters shared.`;

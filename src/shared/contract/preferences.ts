@@ -3,6 +3,7 @@ import { clusterSettingsSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { distributionSchema } from '../delays/distribution';
 import { episodeSchema } from '../delays/pingEpisode';
+import { withStatedDisk } from '../experiment/storedExperiment';
 import { pingLossesSchema } from '../sweep/pingLosses';
 import { placesSchema } from '../delays/places';
 import { experimentSchema } from '../experiment/experiment';
@@ -30,12 +31,14 @@ const PRECISIONS = ['split', 'p50', 'p99'] as const;
 
 const sweepFormSchema = z.object({
   name: z.string(),
-  base: z.object({
-    ...experimentSchema.in.shape,
-    name: z.string(),
-    trials,
-    cluster: z.object(clusterSettingsSchema.shape),
-  }),
+  base: z
+    .object({
+      ...experimentSchema.in.shape,
+      name: z.string(),
+      trials,
+      cluster: z.object(clusterSettingsSchema.shape),
+    })
+    .transform(withStatedDisk),
   axes: z.array(z.object({ key: z.int(), parameter: z.enum(SETTING_IDS), text: z.string() })).readonly(),
   stop: z.object({
     rule: z.enum(['trials', 'precision']),

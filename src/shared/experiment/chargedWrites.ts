@@ -1,13 +1,14 @@
+import { same } from '../basics/same';
 import { isNone, NO_DELAY, type Distribution } from '../delays/distribution';
 import type { Experiment } from './experiment';
 import { bestCaseMs } from '../cluster/noElection';
-import type { CommonSettings } from '../cluster/settings';
+import type { CommonSettings, Durability } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 
 /**
  * This file handles "charged writes". In fast mode a crash loses no page cache, so flushing only adds noise from the
- * disk that all clusters share. Flags, files and the window therefore replace the flush with an artificial write time,
- * unless the user sets a durability. The stored experiment records what actually ran.
+ * disk that all clusters share. Unless the user asks for flushes, each write is charged a write time instead. An
+ * experiment keeps the stated durability, and `durabilityOf` derives the one that runs.
  */
 
 /**
@@ -30,39 +31,64 @@ export function quickestWriteMs(cluster: WantedCluster): number {
   return bestCaseMs(predictedWrite(cluster));
 }
 
-/** Replaces a fast experiment's disk flushes with its configured write time, or `ASSUMED_WRITE` if it has none. */
-export function withChargedWrites(
-  experiment: Experiment,
-  isWriteStated = !isNone(experiment.environment.persist),
+/** Returns the durability with which an experiment's nodes run. */
+export function durabilityOf({
+  cluster,
+  flush,
+}: Pick<Experiment, 'flush'> & { cluster: CommonSettings }): Durability {
+  return flush === false && cluster.durability === 'fsync' ? 'os' : cluster.durability;
+}
+
+export function hasChargedWrites(experiment: Experiment): boolean {
+  const { fast, environment } = experiment;
+  return fast === true && durabilityOf(experiment) === 'os' && !isNone(environment.persist);
+}
+
+/** Returns the write time that stands in for a flush that an experiment leaves out, or undefined if it leaves out none. */
+function standInWrite({ engine, flush, cluster }: Experiment): Distribution | undefined {
+  return engine === 'simulation' || flush === false ? assumedWrite(cluster) : undefined;
+}
+
+/** Whether the lab chose the write time. A user can change it in an exported file, and leave `assumesWrite` there. */
+export function isWriteAssumed({ assumesWrite, environment }: Experiment): boolean {
+  return assumesWrite === true && same(environment.persist, ASSUMED_WRITE);
+}
+
+/** Returns the write time that the user stated, or null. On nodes that use their own disk, 0 states none. */
+export function statedWrite(experiment: Experiment): Distribution | null {
+  const { persist } = experiment.environment;
+  if (isWriteAssumed(experiment)) return null;
+  return isNone(persist) && standInWrite(experiment) === undefined ? null : persist;
+}
+
+/** Gives an experiment a stated write time, or else the one that its method assumes. */
+export function withWrite(
+  { assumesWrite: _before, ...experiment }: Experiment,
+  stated: Distribution | null | undefined,
 ): Experiment {
-  const { fast, cluster, environment } = experiment;
-  if (fast !== true || cluster.durability !== 'fsync') return experiment;
-  return {
-    ...experiment,
-    cluster: { ...cluster, durability: 'os' },
-    environment: { ...environment, ...(!isWriteStated && { persist: ASSUMED_WRITE }) },
-  };
+  const assumed = stated ? undefined : standInWrite(experiment);
+  const environment = { ...experiment.environment, persist: stated ?? assumed ?? NO_DELAY };
+  return { ...experiment, environment, ...(assumed && { assumesWrite: true }) };
 }
 
-export function hasChargedWrites({ fast, cluster, environment }: Experiment): boolean {
-  return fast === true && cluster.durability === 'os' && !isNone(environment.persist);
+/** Decides whether a fast experiment flushes. Any other experiment stays as it is. */
+export function withFlush(
+  experiment: Experiment,
+  flush: boolean,
+  stated = statedWrite(experiment),
+): Experiment {
+  if (experiment.fast !== true) return experiment;
+  return withWrite({ ...experiment, flush: flush && experiment.cluster.durability === 'fsync' }, stated);
 }
 
-/** Reverses `withChargedWrites`: restores disk flushes in a fast experiment that replaced them with a write time. */
-export function withFlushes(experiment: Experiment): Experiment {
-  if (!hasChargedWrites(experiment)) return experiment;
-  const { cluster, environment } = experiment;
-  const isAssumed = environment.persist.kind === 'fixed' && environment.persist.ms === ASSUMED_WRITE.ms;
-  return {
-    ...experiment,
-    cluster: { ...cluster, durability: 'fsync' },
-    environment: { ...environment, ...(isAssumed && { persist: NO_DELAY }) },
-  };
-}
-
-/** Turns fast mode on or off, and switches between an artificial write time and real flushes accordingly. */
+/** Turns fast mode on, with charged writes, or off. */
 export function withFast(experiment: Experiment, fast: boolean): Experiment {
-  return fast
-    ? withChargedWrites({ ...experiment, fast })
-    : { ...withFlushes(experiment), fast: undefined, stretch: undefined };
+  const { fast: _fast, flush: _flush, stretch: _stretch, ...slow } = experiment;
+  return withWrite(fast ? { ...experiment, fast, flush: false } : slow, statedWrite(experiment));
+}
+
+/** Returns an experiment that states the disk that ran. Statements that run alike become equal. */
+export function asRun(experiment: Experiment): Experiment {
+  const { flush: _flush, assumesWrite: _assumed, ...rest } = experiment;
+  return { ...rest, cluster: { ...experiment.cluster, durability: durabilityOf(experiment) } };
 }

@@ -29,8 +29,9 @@ export function* contradictionsIn(fields: Fields): Generator<Contradiction> {
   }
   const notFast = fields.fast === true ? whyNotFast(fields) : null;
   if (notFast !== null) yield { path: ['fast'], message: notFast };
-  if (fields.stretch !== undefined && fields.fast !== true)
-    yield { path: ['stretch'], message: 'applies only to fast mode' };
+  for (const field of ['stretch', 'flush'] as const)
+    if (fields[field] !== undefined && fields.fast !== true)
+      yield { path: [field], message: 'applies only to fast mode' };
   yield* realLoadIn(fields);
   yield* impossibleLeaderIn(fields);
   yield* unsuitedToSystemIn(fields);

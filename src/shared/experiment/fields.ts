@@ -44,6 +44,10 @@ export const experimentFields = z.strictObject({
   crash: crashModeSchema.default('kill'),
   /** Whether many clusters share one process per node, so that a crash only drops an instance. Defaults to false. */
   fast: z.boolean().optional(),
+  /** Whether fast mode flushes with durability `fsync`. If false, each write is charged the write time instead. */
+  flush: z.boolean().optional(),
+  /** Set if the write time in `environment` is the assumed one, because nobody stated any. */
+  assumesWrite: z.literal(true).optional(),
   /** How many times slower the clocks run in fast mode. Defaults to `auto` in a new run, and to 1 in a stored one. */
   stretch: z.union([z.literal('auto'), z.int().min(1).max(MAX_STRETCH)]).optional(),
   /** How long a cut, a pause or an isolation lasts, ms; null for kinds without one. */

@@ -4,6 +4,7 @@ import { delayQuantile } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
 import { linkDelays } from '../delays/places';
 import { awaitedTimeoutMs } from './awaitedTimeout';
+import { durabilityOf } from './chargedWrites';
 import type { Experiment } from './experiment';
 import { MAX_STRETCH } from './fields';
 import { electionMs } from './trialCap';
@@ -38,13 +39,13 @@ function fastestMs(delays: readonly Distribution[]): number {
   return Math.min(...delays.map((delay) => delayQuantile(FASTEST_SHARE, delay)));
 }
 
-function whyNotStretched({ cluster }: Experiment): string | null {
-  if (cluster.durability === 'fsync') return 'a real flush cannot be slowed';
-  return cluster.clients ? 'closed-loop clients measure this machine’s speed' : null;
+function whyNotStretched(experiment: Experiment): string | null {
+  if (durabilityOf(experiment) === 'fsync') return 'a real flush cannot be slowed';
+  return experiment.cluster.clients ? 'closed-loop clients measure this machine’s speed' : null;
 }
 
 /**
- * The schema cannot make this check, because a file's default flush is replaced by a charged write only afterwards.
+ * The schema cannot make this check, because a file's `flush` gets its default only afterwards.
  * @throws LabError `bad-argument` if the experiment states a factor that its settings do not allow
  */
 export function requireStretchable(experiment: Experiment): void {

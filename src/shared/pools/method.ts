@@ -1,3 +1,4 @@
+import { durabilityOf } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import type { CommonSettings } from '../cluster/settings';
 
@@ -10,16 +11,11 @@ interface Task extends Pick<Experiment, 'kind'> {
 
 /** Returns the label of an experiment's measuring method. Trials of different methods are never pooled. */
 export function methodOf(
-  {
-    crash,
-    fast,
-    cluster,
-    concurrency,
-  }: Pick<Experiment, 'crash' | 'fast' | 'concurrency'> & { cluster: CommonSettings },
-  flush = true,
+  experiment: Pick<Experiment, 'crash' | 'fast' | 'flush' | 'concurrency'> & { cluster: CommonSettings },
 ): string {
+  const { crash, fast, concurrency } = experiment;
   if (fast !== true) return concurrency === 1 ? crash : `${crash}, parallel clusters`;
-  return flush && cluster.durability === 'fsync' ? 'fast, flushed' : 'fast, no flush';
+  return durabilityOf(experiment) === 'fsync' ? 'fast, flushed' : 'fast, no flush';
 }
 
 export function taskOf({ kind, crash, outageMs, observeMs }: Experiment): Task {

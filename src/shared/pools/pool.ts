@@ -1,4 +1,5 @@
 import { groupBy } from '../basics/groupBy';
+import { asRun } from '../experiment/chargedWrites';
 import type { PooledTrials } from '../results/runs/run';
 import { plural } from '../basics/format';
 import { canonical, same } from '../basics/same';
@@ -110,13 +111,13 @@ export const isAlike = (a: Result, b: Result): boolean => groupOf(a) === groupOf
 
 /** Whether two results are of the same cluster, apart from its timeouts and heartbeat. */
 export function competes({ experiment: a }: Result, { experiment: b }: Result): boolean {
-  return sameButTimeouts(setupOf(a), setupOf(b)) && same(beyondSetup(a), beyondSetup(b));
+  return sameButTimeouts(setupOf(asRun(a)), setupOf(asRun(b))) && same(beyondSetup(a), beyondSetup(b));
 }
 
 function groupOf(result: Result): string {
   const { id, experiment } = result;
   if (beyondSetup(experiment).length > 0) return id;
-  return canonical([setupKey(setupOf(experiment)), taskOf(experiment), wayOf(result)]);
+  return canonical([setupKey(setupOf(asRun(experiment))), taskOf(experiment), wayOf(result)]);
 }
 
 /** Returns a key for a result's effective seed. A sweep cell's seed derives from the sweep's seed and its number. */

@@ -2,16 +2,15 @@ import { cached } from '../basics/cache';
 import { machineSettingsOf } from '../cluster/machineSettings';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
-import { NO_DELAY } from '../delays/distribution';
+import { withWrite } from '../experiment/chargedWrites';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
-import { asExperimentFields, settingsOf } from '../experiment/liveSettings';
+import { asExperimentFields, statementOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
 import { timeoutsOf, withTimeouts } from '../predict/advice';
 import { nonDefaults } from '../settings/describe';
 import { SETTINGS } from '../settings/settings';
 import { canonical, same } from '../basics/same';
-import { assumedWrite, predictedWrite, withChargedWrites, withFlushes } from '../experiment/chargedWrites';
 
 /** The settings, system and faults of a live cluster, by which measurements are matched to it. */
 export interface Setup {
@@ -24,40 +23,13 @@ export interface Setup {
 export const NO_FAULTS = ownAmong(DEFAULT_CONDITIONS);
 const DEFAULT_EXPERIMENT = experimentSchema.parse({});
 
-/**
- * Returns the setup that an experiment measures.
- *
- * @param live settings that supply what no experiment records: the stalls and the write rate. If the experiment is a
- * measurement of their disk, they also supply its durability and write time, which fast mode records in another form.
- */
-export function setupOf(experiment: Experiment, live?: ClusterSettings): Setup {
-  const { system, conditions } = experiment;
-  const disk = live !== undefined && hasDiskOf(experiment, live) ? live : diskOf(experiment);
-  const machine = machineSettingsOf({ ...live, persist: disk.persist });
-  const settings = { ...settingsOf(experiment), durability: disk.durability, ...machine };
-  return { settings, system, own: ownAmong(conditions) };
-}
-
-type Disk = Pick<ClusterSettings, 'durability' | 'persist'>;
-
-/** Returns an experiment's durability and write time as Live states them, which leaves out an assumed write time. */
-function diskOf(experiment: Experiment): Disk {
-  const { engine, cluster, environment } = withFlushes(experiment);
-  const unstated = (engine === 'simulation' ? assumedWrite(cluster) : undefined) ?? NO_DELAY;
-  const { persist } = environment;
-  return { durability: cluster.durability, persist: same(persist, unstated) ? null : persist };
-}
-
-/** Whether an experiment on real nodes records this disk, either with its flushes or with charged writes. */
-function hasDiskOf(experiment: Experiment, { durability, persist }: Disk): boolean {
-  const recorded = ({ cluster, environment }: Experiment) => [cluster.durability, environment.persist];
-  const flushed: Experiment = {
-    ...experiment,
-    cluster: { ...experiment.cluster, durability },
-    environment: { ...experiment.environment, persist: persist ?? NO_DELAY },
+/** Returns the setup that an experiment states. */
+export function setupOf(experiment: Experiment): Setup {
+  return {
+    settings: statementOf(experiment),
+    system: experiment.system,
+    own: ownAmong(experiment.conditions),
   };
-  const ways = [flushed, withChargedWrites(flushed, Boolean(persist))];
-  return experiment.engine === 'processes' && ways.some((way) => same(recorded(way), recorded(experiment)));
 }
 
 export function experimentOf({ settings, system, own }: Setup): Experiment {
@@ -66,8 +38,8 @@ export function experimentOf({ settings, system, own }: Setup): Experiment {
 
 /** Returns the experiment that the prediction for a setup stands for, with the stated or the assumed write time. */
 export function predictedExperimentOf(setup: Setup): Experiment {
-  const persist = predictedWrite({ ...setup.settings, system: setup.system });
-  return { ...experimentOf({ ...setup, settings: { ...setup.settings, persist } }), engine: 'simulation' };
+  const simulated: Experiment = { ...experimentOf(setup), engine: 'simulation' };
+  return setup.system === undefined ? withWrite(simulated, setup.settings.persist) : simulated;
 }
 
 /** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */
@@ -112,7 +84,7 @@ export function sameButTimeouts(a: Setup, b: Setup): boolean {
 /** Returns a key that is equal for setups that differ only in their timeouts, heartbeat, faults, disk and stalls. */
 export function clusterKey({ settings, system }: Setup): string {
   const { cluster } = DEFAULT_EXPERIMENT;
-  // One disk can be recorded in several ways, so only `setupOf` can tell whether a run has it.
+  // Several statements of a disk run alike, so only `restated` can tell whether a run has it.
   const common: CommonSettings = { ...asExperimentFields(settings).cluster, durability: cluster.durability };
   return setupKey({
     settings: { ...withTimeouts(common, timeoutsOf(cluster)), nodeTimeouts: settings.nodeTimeouts },

@@ -6,7 +6,6 @@ import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { distributionLabel, NO_DELAY } from '../delays/distribution';
 import { placesLabel } from '../delays/placesText';
-import { withFlushes } from '../experiment/chargedWrites';
 import { crashOf } from '../experiment/experiment';
 import { settingsOf } from '../experiment/liveSettings';
 import { winnersInCsv, winnersOf } from '../results/wins';
@@ -52,7 +51,7 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high ?? null),
         ...settingsRow({ ...settingsOf(experiment), system }),
         crash_mode: crashOf(experiment),
-        faults: nonDefaults(withFlushes(experiment), [SETTINGS.nodeTimeouts.path]).join(', '),
+        faults: nonDefaults(experiment, [SETTINGS.nodeTimeouts.path, SETTINGS.persist.path]).join(', '),
         run_id: 'runId' in of ? of.runId : null,
         sweep_id: 'runId' in of ? null : of.sweepId,
         cell: 'runId' in of ? null : of.cell,

@@ -9,7 +9,7 @@ import { participants } from '../experiment/participants';
 import { stretchOf } from '../experiment/stretching';
 import type { RunSummary } from '../results/runStatistics';
 import { unpredicted } from './unpredicted';
-import { ASSUMED_WRITE } from '../experiment/chargedWrites';
+import { ASSUMED_WRITE, durabilityOf } from '../experiment/chargedWrites';
 import { settingsOf } from '../experiment/liveSettings';
 
 /** This file estimates the split votes caused by a machine's delay between an election timeout and the vote request. */
@@ -93,10 +93,10 @@ export interface DelayedExperiment {
 }
 
 /** Returns the median write time of a run with fsync if it explains at least a quarter of the added delay, else 0. */
-function flushMsOf({ experiment: { cluster, environment }, summary }: DelayedExperiment): number {
+function flushMsOf({ experiment, summary }: DelayedExperiment): number {
   const writeMs = summary.machine?.persistMs ?? 0;
-  const isCause = writeMs - medianOf(environment.persist) >= (summary.addedDelayMs ?? 0) / 4;
-  return cluster.durability === 'fsync' && isCause ? writeMs : 0;
+  const isCause = writeMs - medianOf(experiment.environment.persist) >= (summary.addedDelayMs ?? 0) / 4;
+  return durabilityOf(experiment) === 'fsync' && isCause ? writeMs : 0;
 }
 
 /** Returns a warning that lists the timeout ranges distorted by the machine's own delay, or null if there are none. */
@@ -113,7 +113,7 @@ export function narrowRangesWarning(all: readonly DelayedExperiment[]): string |
   );
   const isDisk =
     delayMs > 2 * HARMLESS_LATENESS_MS &&
-    narrow.some(({ experiment }) => experiment.cluster.durability === 'fsync');
+    narrow.some(({ experiment }) => durabilityOf(experiment) === 'fsync');
   const flushMs = Math.max(...narrow.map(flushMsOf));
   const ifBusy = delayMs > BUSY_FROM_MS ? 'If the machine was busy, measure again. ' : '';
   const where = all.length > 1 ? ` (${narrow.length} of ${all.length} cells)` : '';

@@ -4,13 +4,13 @@ import type { MachineSettings, Stalls } from '../cluster/machineSettings';
 import { isDemonstrationLoad, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { medianOf } from '../delays/delayTail';
-import { isNone, type Distribution } from '../delays/distribution';
+import { type Distribution } from '../delays/distribution';
 import { decidingLink } from '../delays/places';
 import { predictedWrite } from '../experiment/chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from '../experiment/conditions';
 import { IDEAL, type Environment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
-import { settingsOf } from '../experiment/liveSettings';
+import { statementOf } from '../experiment/liveSettings';
 import { conditionsOfParticipants, nonParticipants } from '../experiment/participants';
 import { ASSUMED_STALLS, ASSUMED_WRITES_PER_SECOND, MOST_LOAD } from './advice';
 
@@ -70,11 +70,9 @@ export function describeLive(live: Statement): ClusterDescription {
 }
 
 export function describeExperiment(experiment: Experiment): ClusterDescription {
-  const { engine, system, conditions } = experiment;
-  const { persist, ...environment } = experiment.environment;
-  // On real nodes, a write time of 0 stands for the real disk.
-  const write = engine === 'simulation' || !isNone(persist) ? { persist } : {};
-  return describeCluster({ ...environment, ...write, ...conditions, ...settingsOf(experiment), system });
+  const { system, conditions } = experiment;
+  const { persist: _persist, ...environment } = experiment.environment;
+  return describeCluster({ ...environment, ...conditions, ...statementOf(experiment), system });
 }
 
 /** Returns the commands per second of a load, which all count as writes. A closed-loop client sends one per commit. */

@@ -7,8 +7,7 @@ import type { Remark } from '../cluster/remarks';
 import { FIRST_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { longestDelayMs } from '../delays/delayTail';
-import { NO_DELAY } from '../delays/distribution';
-import { ASSUMED_WRITE, predictedWrite, withChargedWrites } from '../experiment/chargedWrites';
+import { ASSUMED_WRITE, withWrite } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields } from '../experiment/liveSettings';
 import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
@@ -68,9 +67,9 @@ export function withLiveCluster(experiment: Experiment, live: WantedCluster): Ex
     ...experiment,
     system,
     ...asExperimentFields(isSimulated ? { ...asPredicted(settings), ...rate } : settings, conditions),
-    environment: { ...environment, persist: (isSimulated ? predictedWrite(live) : live.persist) ?? NO_DELAY },
+    environment,
   };
-  const timed = withChargedWrites(described, Boolean(live.persist));
+  const timed = withWrite(described, live.persist);
   return trialCapMs === defaultCapMs(experiment) ? withDefaultCap(timed) : timed;
 }
 

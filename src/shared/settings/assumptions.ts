@@ -2,7 +2,7 @@ import { percent } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
-import { hasChargedWrites } from '../experiment/chargedWrites';
+import { durabilityOf, hasChargedWrites } from '../experiment/chargedWrites';
 import { IDEAL } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { isAtAny, nonDefaults } from './describe';
@@ -63,10 +63,10 @@ export function assumptionsInWords(
 }
 
 function writeInWords(experiment: Experiment, stated: string, measuredMs: number | null): string {
-  const { engine, system, cluster, environment } = experiment;
+  const { engine, system, environment } = experiment;
   if (engine === 'simulation' || hasChargedWrites(experiment)) return `write ${stated}`;
   // Other systems decide for themselves whether they flush.
-  const how = system === undefined ? FLUSHES[cluster.durability] : 'to the real disk';
+  const how = system === undefined ? FLUSHES[durabilityOf(experiment)] : 'to the real disk';
   if (!isNone(environment.persist)) return `write at least ${stated} ${how}`;
   return measuredMs === null ? `write ${how}` : `write ${measuredMs.toFixed(2)} ms ${how}`;
 }

@@ -4,6 +4,7 @@ import { NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
 import { formatPlaces, parsePlaces, placesInShort, placesInWords, PLACES_HELP } from '../delays/placesText';
 import { medianOf } from '../delays/delayTail';
+import { durabilityOf, withFlush } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { setting, type ExperimentFrame, type NumberField } from './setting';
 import {
@@ -338,7 +339,9 @@ export const CLUSTER_SETTINGS = {
     example: durabilitySchema.options.join(','),
     ...choices(durabilitySchema.options),
     belongsTo: onRealNodes,
-    of: ({ cluster }) => cluster.durability,
-    apply: (durability, experiment) => inCluster(experiment, { durability }),
+    of: durabilityOf,
+    // Fast mode obeys a durability that is given, and keeps its write time.
+    apply: (durability, experiment) =>
+      withFlush(inCluster(experiment, { durability }), true, experiment.environment.persist),
   }),
 };

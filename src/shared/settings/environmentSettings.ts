@@ -1,4 +1,5 @@
 import { lossBurstsSchema, type LossBursts } from '../cluster/lossBursts';
+import { withWrite } from '../experiment/chargedWrites';
 import { environmentSchema, type Environment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
@@ -70,7 +71,7 @@ export const ENVIRONMENT_SETTINGS = {
     example: '0..10/2',
     ...DELAYS,
     of: ({ environment }) => environment.persist,
-    apply: (persist, experiment) => inEnvironment(experiment, { persist }),
+    apply: (persist, experiment) => withWrite(experiment, persist),
   }),
   timerNoise: setting('timerNoise', {
     label: 'Timer noise',

@@ -2,6 +2,7 @@ import type { Document } from 'yaml';
 import { LabError } from '../basics/errors';
 import { shortened } from '../basics/issues';
 import { isRecord } from '../basics/isRecord';
+import { isWriteAssumed, withFlush } from '../experiment/chargedWrites';
 import { keepAsTyped, readYaml } from '../files/yamlText';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { defaultSeed } from '../experiment/seed';
@@ -16,7 +17,6 @@ import { withFilesRead, type ReadDelays } from './namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep } from './sweep';
 import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
 import { withDefaultCap } from '../experiment/trialCap';
-import { withChargedWrites } from '../experiment/chargedWrites';
 
 /** This file parses experiment and sweep files in YAML or JSON. Errors give the file's name, line and column. */
 
@@ -102,18 +102,20 @@ export function parseSweep(
   const load = (given: unknown): unknown => withFilesRead(given, read);
   const parsed = parseFile(text, name, { ...SWEEP, load, complete }, warn);
   const sweep = states(base, 'trialCap') ? parsed : withDefaultCapOfCells(parsed);
-  if (later.durability !== undefined || sweep.axes.some(({ parameter }) => parameter === 'durability'))
-    return sweep;
-  const fast = (later.fast ?? sweep.base.fast) === true && sweep.base.system === undefined;
-  const { cluster, environment } = withDefaultDisk({ ...sweep.base, fast }, base);
-  return { ...sweep, base: { ...sweep.base, cluster, environment } };
+  const isVaried = sweep.axes.some(({ parameter }) => parameter === 'durability');
+  if ((later.fast ?? sweep.base.fast) !== true || sweep.base.system !== undefined) return sweep;
+  const fast: Experiment = { ...sweep.base, fast: true };
+  return { ...sweep, base: withDefaultDisk(fast, base, isVaried || later.durability !== undefined) };
 }
 
-/** Applies the default disk settings unless the file sets `cluster.durability`. @param written the file's raw fields */
-function withDefaultDisk(experiment: Experiment, written: unknown): Experiment {
-  return states(written, 'durability')
-    ? experiment
-    : withChargedWrites(experiment, states(written, 'persist'));
+/**
+ * Resolves the disk of a fast experiment. Without `flush`, it flushes only if it is given a durability.
+ * @param written the file's raw fields
+ */
+function withDefaultDisk(experiment: Experiment, written: unknown, isDurabilityGiven = false): Experiment {
+  const { flush = isDurabilityGiven || states(written, 'durability') } = experiment;
+  const isWriteStated = states(written, 'persist') && !isWriteAssumed(experiment);
+  return withFlush(experiment, flush, isWriteStated ? experiment.environment.persist : null);
 }
 
 /** @param written the raw fields of an experiment file, or of a sweep file's `base` */

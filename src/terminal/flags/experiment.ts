@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
+import { withFast, withFlush } from '../../shared/experiment/chargedWrites';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { engineSchema, MAX_SEED, MAX_TRIALS } from '../../shared/experiment/fields';
 import { durationMs } from '../../shared/basics/quantity';
@@ -34,7 +35,6 @@ import { CLUSTER_FLAGS } from './cluster';
 import { builtInWords, whyNoMemberTimeouts } from './memberTimeouts';
 import { precision, within } from './precision';
 import { settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
-import { withChargedWrites } from '../../shared/experiment/chargedWrites';
 
 const MOST_CLUSTERS = 16;
 
@@ -170,9 +170,8 @@ export function experimentOf(
   if (!parsed.success) throw refusal(parsed.error.issues, given);
   requireTaken(settings, given, parsed.data);
   const isFlushChosen = flags.durability !== undefined || isDurabilityVaried;
-  const experiment = isFlushChosen
-    ? parsed.data
-    : withChargedWrites(parsed.data, flags.persist !== undefined);
+  const write = flags.persist === undefined ? null : parsed.data.environment.persist;
+  const experiment = withFlush(parsed.data, isFlushChosen, write);
   return flags.trialCap === undefined ? withDefaultCap(experiment) : experiment;
 }
 
@@ -183,12 +182,11 @@ export function overridden(
   adjust: (changed: Experiment) => Experiment,
 ): Experiment {
   const settings = withTimeout({ ...flags, system: base.system });
-  const { fast, stretch: stated, ...changed } = adjust(withSettings(settings, base.system, base));
-  const stretched = flags.stretch ?? (flags.fast === false ? undefined : stated);
+  const changed = adjust(withSettings(settings, base.system, base));
   const given: Experiment = {
-    ...changed,
-    ...((flags.fast ?? fast) === true && { fast: true }),
-    ...(stretched && { stretch: stretched }),
+    ...(flags.fast === false && changed.fast === true ? withFast(changed, false) : changed),
+    ...(flags.fast === true && { fast: true }),
+    ...(flags.stretch && { stretch: flags.stretch }),
     concurrency: flags.concurrency ?? base.concurrency,
     seed: flags.seed ?? base.seed,
   };

@@ -3,6 +3,7 @@ import { durationMs, plainNumber } from '../../shared/basics/quantity';
 import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { usualHeartbeatMs } from '../../shared/cluster/settings';
 import { splitJitter, withJitter } from '../../shared/delays/jitter';
+import { asRun } from '../../shared/experiment/chargedWrites';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { withProportionalHeartbeat, cellExperiments, takesPingLosses } from '../../shared/sweep/grid';
 import { typedName } from '../commandLine/words';
@@ -197,13 +198,14 @@ export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): voi
     // Up to version 0.8.0, a percentage was stored as a fixed time, and the same flag must resume such a sweep.
     ...(sweep.heartbeat === 'fixed' && { heartbeat: 'fixed' }),
   });
+  const running = (one: Sweep): Sweep => ({ ...one, base: asRun(one.base) });
   for (const [key, value] of Object.entries(flags)) {
     const isSame =
       key === 'engine' || key === 'system'
         ? value === sweep.base[key]
         : key === 'jitter'
           ? value === Math.max(...experimentsOf(sweep).map(({ cluster }) => splitJitter(cluster).jitterMs))
-          : isDeepStrictEqual(withFlag(key, value), withFlags(sweep, {}));
+          : isDeepStrictEqual(running(withFlag(key, value)), running(withFlags(sweep, {})));
     if (isSame) continue;
     const name = typedName(key);
     throw new LabError(

@@ -248,7 +248,7 @@ const ROUTES = {
   },
   'Apply to the live cluster after Measure': (live) => {
     const run = withFast(experimentOf({ settings: live, system: undefined, own: NO_FAULTS }), true);
-    return [onLive(setupOf(run, { ...live, persist: null, durability: 'fsync' }).settings), beyondSetup(run)];
+    return [onLive(setupOf(run).settings), beyondSetup(run)];
   },
 };
 

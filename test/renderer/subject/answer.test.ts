@@ -4,13 +4,13 @@ import { wilson } from '../../../src/shared/basics/proportion';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { withFlush } from '../../../src/shared/experiment/chargedWrites';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { memoryStorage } from '../../service/memoryStorage';
 import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
-import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
 import type { MeasurementRequest } from '../../../src/shared/contract/measurement';
@@ -429,7 +429,7 @@ it('trials with charged writes are not pooled with trials that flushed', async (
   const flushed = {
     ...storedRun(300, 200, 1000),
     runId: 'flushed',
-    experiment: { ...withFlushes(charged.experiment), seed: 2 },
+    experiment: { ...withFlush(charged.experiment, true), seed: 2 },
   };
   await live({}, [flushed, charged]);
   expect(card()).toMatch(/60 of 1000 leader crashes/);

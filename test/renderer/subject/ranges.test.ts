@@ -8,7 +8,7 @@ import { useSubjectStore } from '../../../src/renderer/state/subject/subjectStor
 import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
-import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
+import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { ownConditionsOf } from '../../../src/shared/experiment/ownConditions';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';
@@ -170,11 +170,7 @@ describe('the table on Live', () => {
 
   it.each([
     ['another machine', (run) => ({ ...run, origin: { machine: 'M1' } }), 'on M1'],
-    [
-      'kills',
-      (run) => ({ ...run, experiment: { ...withFlushes(run.experiment), fast: undefined } }),
-      'kill, parallel clusters',
-    ],
+    ['kills', (run) => ({ ...run, experiment: withFast(run.experiment, false) }), 'kill, parallel clusters'],
   ])('keeps the trials of %s in a row of their own, and out of the answer', async (_, change, words) => {
     const { text } = await live([
       change(storedRun(300, 500, 2000, 460, { seed: 2 })),

@@ -1,6 +1,6 @@
 import { wilson } from '../../../src/shared/basics/proportion';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { withChargedWrites } from '../../../src/shared/experiment/chargedWrites';
+import { withFlush } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { titleOfRun } from '../../../src/shared/results/runs/title';
 import { NO_SPREAD } from '../../../src/shared/results/spread';
@@ -15,7 +15,7 @@ export function storedRun(
   { seed = 1, ...settings }: Partial<ClusterSettings> & { seed?: number } = {},
 ) {
   const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs, ...settings };
-  const experiment = withChargedWrites(experimentSchema.parse({ cluster, trials, fast: true, seed }));
+  const experiment = withFlush(experimentSchema.parse({ cluster, trials, fast: true, seed }), false);
   const empty = summaryOf([]);
   return {
     runId: `run-${electionTimeoutMaxMs}${seed === 1 ? '' : `-${seed}`}`,

@@ -1,14 +1,18 @@
 import { expect, it } from 'vitest';
 import { measureWords } from '../../../src/lab/report/measureCommand';
 import { formatDistribution } from '../../../src/shared/delays/distribution';
-import { withFast } from '../../../src/shared/experiment/chargedWrites';
+import { durabilityOf, withFast } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { statementOf } from '../../../src/shared/experiment/liveSettings';
+import { storedExperimentSchema } from '../../../src/shared/experiment/storedExperiment';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
+import { cellExperiments } from '../../../src/shared/sweep/grid';
+import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { experimentOf } from '../../../src/terminal/flags/experiment';
 import { requireUnchanged, sweepOf, withFlags } from '../../../src/terminal/flags/sweep';
 
-const diskOf = ({ cluster, environment }) =>
-  `${cluster.durability} ${formatDistribution(environment.persist)}`;
+const diskOf = (experiment) =>
+  `${durabilityOf(experiment)} ${formatDistribution(experiment.environment.persist)}`;
 
 it.each([
   [{}, '', 'os 1'],
@@ -34,6 +38,60 @@ it.each([
     expect(all.map(diskOf)).toEqual(Array(4).fill(disk));
   },
 );
+
+it.each([
+  [{}, 'fsync', undefined],
+  [{ persist: '0' }, 'fsync', '0'],
+  [{ persist: '1' }, 'fsync', '1'],
+  [{ durability: 'os', persist: '1' }, 'os', '1'],
+])('a stored fast run keeps the disk of the flags %j as it was stated', (flags, durability, write) => {
+  const json = JSON.stringify(experimentOf({ fast: true, ...flags }));
+  for (const read of [storedExperimentSchema.parse(JSON.parse(json)), parseExperiment(json, 'test')]) {
+    const { persist, ...stated } = statementOf(read);
+    expect([stated.durability, persist && formatDistribution(persist)]).toEqual([durability, write]);
+  }
+});
+
+it.each([
+  ['os', '1', 'fsync', undefined],
+  ['os', '4', 'fsync', '4'],
+  ['os', '0', 'os', undefined],
+  ['fsync', '4', 'fsync', '4'],
+  ['memory', '0', 'memory', undefined],
+])(
+  'a fast run that 0.9.0 stored with %s and %s ms states %s and %s, and runs as before',
+  (ran, ms, durability, write) => {
+    const stored = { ...experimentOf({ durability: ran, persist: ms }), fast: true };
+    const opened = storedExperimentSchema.parse(stored);
+    const { persist, ...stated } = statementOf(opened);
+    expect([stated.durability, persist && formatDistribution(persist)]).toEqual([durability, write]);
+    expect(diskOf(opened)).toBe(`${ran} ${ms}`);
+  },
+);
+
+it('a write time that is changed in an exported file counts as stated', () => {
+  const exported = experimentOf({ fast: true });
+  const edited = parseExperiment(JSON.stringify({ ...exported, environment: { persist: 5 } }), 'test');
+  expect(statementOf(edited).persist).toEqual({ kind: 'fixed', ms: 5 });
+});
+
+it('a cell flushes if its axis gives it fsync, although the base does not', () => {
+  const sweep = sweepSchema.parse({
+    base: experimentOf({ fast: true }),
+    axes: [{ parameter: 'durability', values: 'fsync,os' }],
+  });
+  expect(cellExperiments(sweep).map(diskOf)).toEqual(['fsync 1', 'os 1']);
+});
+
+it('a fast sweep of 0.9.0 resumes with the flags that began it', () => {
+  const base = storedExperimentSchema.parse({
+    ...experimentOf({ durability: 'os', persist: '1' }),
+    fast: true,
+  });
+  const stored = { ...parseSweep(sweepFile('{}'), 'test'), base };
+  expect(() => requireUnchanged(stored, { fast: true, durability: 'os', persist: '1' })).not.toThrow();
+  expect(() => requireUnchanged(stored, { durability: 'fsync' })).toThrow('--durability');
+});
 
 it('SIGKILL mode flushes', () => {
   expect([experimentOf({}), parseExperiment('{}', 'test')].map(diskOf)).toEqual(['fsync 0', 'fsync 0']);

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
-import { ASSUMED_WRITE, withChargedWrites } from '../../../src/shared/experiment/chargedWrites';
+import { ASSUMED_WRITE, withFlush } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { restated } from '../../../src/shared/experiment/liveSettings';
 import {
   beyondSetup,
   clusterKey,
@@ -22,7 +23,7 @@ const STALLS = { perDay: 3, duration: fixed(400) };
 const METHODS = {
   'a process per node': (setup) => experimentOf(setup),
   'fast mode': (setup) =>
-    withChargedWrites({ ...experimentOf(setup), fast: true }, Boolean(setup.settings.persist)),
+    withFlush({ ...experimentOf(setup), fast: true }, false, setup.settings.persist ?? null),
   'fast mode with flushes': (setup) => ({ ...experimentOf(setup), fast: true }),
 };
 
@@ -41,8 +42,8 @@ describe.each(Object.entries(METHODS))('a run with %s', (_, measure) => {
     const run = experimentSchema.parse(measure(setup));
     expect(beyondSetup(run)).toEqual([]);
     expect(clusterKey(setupOf(run))).toBe(clusterKey(setup));
-    expect(sameSetup(setupOf(run, setup.settings), setup)).toBe(true);
-    expect(sameSetup(setupOf(run, other.settings), other)).toBe(false);
+    expect(sameSetup(setupOf(restated(run, setup.settings)), setup)).toBe(true);
+    expect(sameSetup(setupOf(restated(run, other.settings)), other)).toBe(false);
   });
 });
 
@@ -51,7 +52,7 @@ it.each([
   [ASSUMED_WRITE, undefined],
 ])('a simulation with writes of %j gives Live a write time of %j', (persist, stated) => {
   const run = experimentSchema.parse({ engine: 'simulation', environment: { persist } });
-  expect(setupOf(run, FIRST_SETTINGS).settings.persist).toEqual(stated);
+  expect(setupOf(restated(run, FIRST_SETTINGS)).settings.persist).toEqual(stated);
 });
 
 it('a write rate of 0 is another setup than an assumed one', () => {

@@ -8,6 +8,7 @@ import type { CommonSettings } from '../../../shared/cluster/settings';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { hasLatencyLink } from '../../../shared/delays/places';
 import { placesInWords } from '../../../shared/delays/placesText';
+import { durabilityOf } from '../../../shared/experiment/chargedWrites';
 import { crashOf, type Experiment } from '../../../shared/experiment/experiment';
 import { trialsInWords } from '../../../shared/experiment/experimentKinds';
 import { stretchOf } from '../../../shared/experiment/stretching';
@@ -60,7 +61,7 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
     ...(experiment?.fast === true && {
       fast: true,
       crash: crashOf(experiment),
-      durability: experiment.cluster.durability,
+      durability: durabilityOf(experiment),
       persist: distributionLabel(experiment.environment.persist),
       stretch: stretchOf(experiment).factor,
     }),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { serverIds } from '../../../shared/basics/ids';
+import { withWrite } from '../../../shared/experiment/chargedWrites';
 import type { Environment } from '../../../shared/experiment/environment';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { MAX_SEED } from '../../../shared/experiment/fields';
@@ -120,7 +121,7 @@ function editLinks(change: Partial<LinkedServers>): void {
       v-if="!hidden.has('persist')"
       :model-value="base.environment.persist"
       v-bind="settingField('persist')"
-      @update:model-value="environment({ persist: $event })"
+      @update:model-value="emit('base', { ...withWrite(base, $event), assumesWrite: undefined })"
     />
     <DistributionField
       v-if="simulated && !hidden.has('timerNoise')"

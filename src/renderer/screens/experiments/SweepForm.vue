@@ -25,12 +25,7 @@ import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import WhereFields from './WhereFields.vue';
 import SystemField from '../../widgets/ui/SystemField.vue';
 import FlushSwitch from '../../widgets/measurement/FlushSwitch.vue';
-import {
-  hasChargedWrites,
-  withChargedWrites,
-  withFast,
-  withFlushes,
-} from '../../../shared/experiment/chargedWrites';
+import { withFast, withFlush } from '../../../shared/experiment/chargedWrites';
 import { remarksOnSettings } from '../../../shared/sweep/settingRemarks';
 
 const form = useDraftStore();
@@ -184,12 +179,12 @@ function rename(event: Event): void {
           :model-value="form.draft.base.fast === true"
           label="Fast"
           tip="Many clusters share one process per node. A crash drops the leader’s instance instead of killing its process."
-          @update:model-value="form.editBase(withFast(form.draft.base, $event))"
+          @update:model-value="form.edit({ base: withFast(form.draft.base, $event) })"
         />
         <FlushSwitch
-          v-if="form.draft.base.fast === true && withFlushes(form.draft.base).cluster.durability === 'fsync'"
-          :model-value="!hasChargedWrites(form.draft.base)"
-          @update:model-value="form.editBase(($event ? withFlushes : withChargedWrites)(form.draft.base))"
+          v-if="form.draft.base.fast === true && form.draft.base.cluster.durability === 'fsync'"
+          :model-value="form.draft.base.flush !== false"
+          @update:model-value="form.edit({ base: withFlush(form.draft.base, $event) })"
         />
         <p v-if="form.draft.base.engine === 'processes'" class="faint small">
           <template v-if="form.draft.base.fast !== true"

@@ -31,6 +31,11 @@ function readable(base: Experiment): object {
   const others = Object.entries(base).filter(
     ([key, value]) => !NOT_OF_CELLS.has(key) && !same(value, usual[key]),
   );
+  const stated = {
+    ...withShortDelays(environment),
+    // Without a flush, an omitted write time is the assumed one.
+    ...(base.flush === false && { persist: formatDistribution(environment.persist) }),
+  };
   return {
     ...(base.kind === 'leader-crash' ? {} : { kind: base.kind }),
     ...Object.fromEntries(others),
@@ -40,7 +45,7 @@ function readable(base: Experiment): object {
       latency: formatDistribution(cluster.latency),
       ...(cluster.places && { places: formatPlaces(cluster.places) }),
     },
-    ...(same(environment, IDEAL) ? {} : { environment: withShortDelays(environment) }),
+    ...(Object.keys(stated).length > 0 && { environment: stated }),
   };
 }
 

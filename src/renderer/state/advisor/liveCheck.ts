@@ -1,7 +1,8 @@
+import { count } from '../../../shared/basics/format';
+import { restated } from '../../../shared/experiment/liveSettings';
 import { goalsInForce, goalVerdict, type Advice, type AdviceRequest } from '../../../shared/predict/advice';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
-import { count } from '../../basics/format';
 import type { Measurement } from '../measurement/measurement';
 import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
 import { same } from '../../../shared/basics/same';
@@ -46,7 +47,9 @@ export function checkedOn<T extends Measurement>(
   const setup = { settings, system, own: NO_FAULTS };
   return (
     runs.find(
-      (run) => run?.experiment.kind === 'leader-crash' && sameSetup(setupOf(run.experiment, settings), setup),
+      (run) =>
+        run?.experiment.kind === 'leader-crash' &&
+        sameSetup(setupOf(restated(run.experiment, settings)), setup),
     ) ?? null
   );
 }

@@ -20,7 +20,7 @@ import { hasClients } from '../../../shared/cluster/load';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../../shared/systems/measured';
 import { exampleFor, supportedKinds, supports } from './systemSupport';
-import { withFast } from '../../../shared/experiment/chargedWrites';
+import { isWriteAssumed, withFast, withWrite } from '../../../shared/experiment/chargedWrites';
 
 export interface AxisDraft {
   /** Identifier of the axis, unique within the form and stable across edits. */
@@ -225,13 +225,14 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   const kind = frame.kind ?? draft.base.kind;
   const engine = frame.engine ?? draft.base.engine;
   let base = SETTINGS.kind.apply(kind, { ...draft.base, engine });
+  if (base.fast === true && whyNotFast(base) !== null) base = withFast(base, false);
+  if (isWriteAssumed(base)) base = withWrite(base, null);
   for (const id of SETTING_IDS) {
     const { belongsTo, read, apply } = SETTINGS[id];
     // `outage` and `observe` are skipped because applying the kind has already set them.
     if (id === 'outage' || id === 'observe' || belongsTo({ kind, engine })) continue;
     base = apply(read(DEFAULTS), base);
   }
-  if (base.fast === true && whyNotFast(base) !== null) base = withFast(base, false);
   base = withNeededClients(base);
   const free = new Set(freeParameters({ ...draft, base, axes: [] }));
   const axes = draft.axes.filter(({ parameter }) => free.has(parameter));

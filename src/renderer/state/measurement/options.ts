@@ -1,5 +1,5 @@
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
-import { withFlushes } from '../../../shared/experiment/chargedWrites';
+import { durabilityOf } from '../../../shared/experiment/chargedWrites';
 import { whyNotFast } from '../../../shared/experiment/contradictions';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS, type CrashMode } from '../../../shared/experiment/fields';
@@ -133,10 +133,7 @@ export function methodOptionsOf(experiment: Experiment): Partial<Pick<Measuremen
   const { engine, fast, cluster } = experiment;
   if (engine === 'simulation' || whyNotFast({ ...experiment, concurrency: 'auto' }) !== null) return {};
   if (fast !== true) return { fast: false };
-  return {
-    fast,
-    ...(withFlushes(experiment).cluster.durability === 'fsync' && { flush: cluster.durability === 'fsync' }),
-  };
+  return { fast, ...(cluster.durability === 'fsync' && { flush: durabilityOf(experiment) === 'fsync' }) };
 }
 
 function isTask(experiment: Experiment, options: MeasurementOptions): boolean {

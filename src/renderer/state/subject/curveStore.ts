@@ -1,14 +1,14 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { asSentence } from '../../../shared/basics/format';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
+import { withFlush } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import type { CurveLine } from '../../../shared/predict/curve';
 import { sweepSchema, withDefaultCapOfCells } from '../../../shared/sweep/sweep';
 import { whyNotSet } from '../../../shared/systems/support';
-import { asSentence } from '../../basics/format';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { experimentOf, NO_FAULTS } from '../../../shared/pools/setup';
@@ -162,7 +162,7 @@ export const useCurveStore = defineStore('curve', () => {
     const parameter = axis.value === MAXIMUM ? 'timeoutWidth' : 'electionTimeoutMin';
     const parsed = sweepSchema.safeParse({
       name: `Tuning curve: ${axis.value?.label ?? ''} ${values.join(', ')} ms`.slice(0, 80),
-      base: measurement.options.flush ? base : withChargedWrites(base, Boolean(own.persist)),
+      base: withFlush(base, measurement.options.flush, own.persist ?? null),
       axes: [{ parameter, values: axis.value === MAXIMUM ? widths : values }],
       stop: { trials },
       heartbeat: 'fixed',

@@ -1,11 +1,11 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, toRef, watch } from 'vue';
+import { plural } from '../../../shared/basics/format';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import type { ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleOfRun } from '../../../shared/results/runs/title';
-import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
 import { experimentOf, NO_FAULTS, sameSetup, type Setup } from '../../../shared/pools/setup';
 import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
@@ -85,7 +85,7 @@ export const useSubjectStore = defineStore('subject', () => {
   /** Whether a pool was measured on this machine, and with the method that a new measurement would use. */
   function isOwn({ experiment, elsewhere }: Pool): boolean {
     const options = asMeasured(measurement.options, tuning.system);
-    const method = methodOf({ ...options, cluster: tuning.settings, concurrency: 1 }, options.flush);
+    const method = methodOf({ ...options, cluster: tuning.settings, concurrency: 1 });
     return (
       elsewhere === null && methodOf(experiment) === method && unusualStretchInWords(experiment) === null
     );

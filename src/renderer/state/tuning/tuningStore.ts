@@ -13,6 +13,7 @@ import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/want
 import { quickestWriteMs } from '../../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
+import { restated } from '../../../shared/experiment/liveSettings';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
 import { writeRateRemarks } from '../../../shared/predict/liveCluster';
 import { SYSTEMS } from '../../../shared/systems';
@@ -252,7 +253,7 @@ export const useTuningStore = defineStore('tuning', () => {
     healthy,
     wanted,
     /** Returns the setup of an experiment in the form in which the panel would state it. */
-    setupOfRun: (experiment: Experiment): Setup => setupOf(experiment, healthy.value.settings),
+    setupOfRun: (experiment: Experiment): Setup => setupOf(restated(experiment, healthy.value.settings)),
     faults,
     /** For a screen that starts from `wanted`: a sentence on the faults that it leaves out, if there are any. */
     faultRemarks: computed(() =>

@@ -3,6 +3,7 @@ import { FIRST_SETTINGS, type ClusterSettings, type Retune } from '../../../shar
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { isTooEarly } from '../../../shared/contract/bridge';
 import { actionsFor } from '../../../shared/experiment/conditionActions';
+import { restated } from '../../../shared/experiment/liveSettings';
 import { NO_FAULTS, setupOf } from '../../../shared/pools/setup';
 import { share } from '../../basics/share';
 import { retuneBetween, startable } from '../cluster/draft';
@@ -81,7 +82,7 @@ export function useEdits() {
     if (cluster === null || lab.scenario !== null) return;
     // A trial may briefly change the node count, so a running measurement's settings are shown instead.
     const isOfRun = measure?.state === 'running' && measure.comparison === undefined;
-    const { settings } = isOfRun ? setupOf(measure.experiment, cluster.settings) : cluster;
+    const { settings } = isOfRun ? setupOf(restated(measure.experiment, cluster.settings)) : cluster;
     const before = state.value;
     reported.value = share(reported.value, { system: cluster.system, settings });
     // The lab may report an answered edit in another form, which is no change of its own.

@@ -7,10 +7,10 @@ import { percentTick, plural, rangeInWords } from '../../basics/format';
 import { SYSTEMS } from '../../systems';
 import { usualSettings } from '../../systems/measured';
 import { nonDefaults } from '../../settings/describe';
-import { isNone } from '../../delays/distribution';
+import { isNone, NO_DELAY } from '../../delays/distribution';
 import { isSameLoad, loadInFull } from '../../cluster/load';
 import { usualHeartbeatMs } from '../../cluster/settings';
-import { hasChargedWrites, withFlushes } from '../../experiment/chargedWrites';
+import { hasChargedWrites, statedWrite, withWrite } from '../../experiment/chargedWrites';
 
 const DEFAULTS = experimentSchema.parse({});
 
@@ -23,7 +23,7 @@ export function titleOfRun(run: Titled): string {
 
 export function titleParts(run: Titled): string[] {
   const measured = { ...DEFAULTS, ...run };
-  const experiment = withFlushes(measured);
+  const experiment = withWrite({ ...measured, flush: undefined }, statedWrite(measured) ?? NO_DELAY);
   const { kind, system, cluster, crash, outageMs } = experiment;
   return [
     KIND_WORDS[kind].title,
