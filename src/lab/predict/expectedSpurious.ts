@@ -1,4 +1,5 @@
-import { ASSUMED_STALLS, type SpuriousRate } from '../../shared/predict/advice';
+import { ASSUMED_STALLS } from '../../shared/cluster/machineSettings';
+import type { SpuriousRate } from '../../shared/predict/advice';
 import { majorityOf } from '../../shared/basics/ids';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { isNone } from '../../shared/delays/distribution';

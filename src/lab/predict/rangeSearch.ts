@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { roundBetween } from '../../shared/basics/roundNumbers';
+import { ASSUMED_STALLS } from '../../shared/cluster/machineSettings';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import {
-  ASSUMED_STALLS,
   GOAL_NAMES,
   HEADROOM,
   meets,

@@ -2,10 +2,10 @@ import { cached, LruCache } from '../../shared/basics/cache';
 import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
 import { canonical, same } from '../../shared/basics/same';
+import { ASSUMED_STALLS } from '../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
 import { withUsualJitter } from '../../shared/delays/jitter';
 import {
-  ASSUMED_STALLS,
   DEFAULT_TIMEOUTS,
   GOAL_NAMES,
   goalsInForce,

@@ -16,6 +16,12 @@ export const stallsSchema = z.strictObject({
 });
 export type Stalls = z.infer<typeof stallsSchema>;
 
+/** The stalls assumed for each node if the user supplies none. */
+export const ASSUMED_STALLS = {
+  perDay: 24,
+  duration: { kind: 'exponential', meanMs: 20 },
+} as const satisfies Stalls;
+
 /** A value that is omitted or null is assumed; see `describeCluster`. */
 export const machineShape = {
   /** The time of a durable write. On real nodes, a write takes at least this long. */

@@ -70,12 +70,6 @@ export const adviceEnvironmentSchema = z
   .refine(hasNodeForEachSite, MORE_SITES_THAN_NODES);
 export type AdviceEnvironment = z.infer<typeof adviceEnvironmentSchema>;
 
-/** The stalls assumed for each node if the user supplies none. */
-export const ASSUMED_STALLS = {
-  perDay: 24,
-  duration: { kind: 'exponential', meanMs: 20 },
-} as const satisfies Stalls;
-
 /** Safety factor for stalls, because a future stall may be longer than any that was stated or measured. */
 export const HEADROOM = 1.2;
 

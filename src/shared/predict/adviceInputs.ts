@@ -1,11 +1,11 @@
 import { LabError } from '../basics/errors';
 import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
-import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cluster/machineSettings';
+import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cluster/machineSettings';
 import { delayWithTail } from '../delays/delayTail';
 import { sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
-import { ASSUMED_STALLS, DEFAULT_GOAL, MAX_LOSS, type AdviceEnvironment, type AdviceRequest } from './advice';
+import { DEFAULT_GOAL, MAX_LOSS, type AdviceEnvironment, type AdviceRequest } from './advice';
 import type { ClusterDescription } from './description';
 import {
   MAX_ELECTIONS_PER_DAY,

@@ -1,6 +1,6 @@
 import { MS_PER_DAY } from '../basics/quantity';
 import { MAX_CLIENT_LOAD, mostPerSecond, NO_LOAD } from '../cluster/load';
-import type { MachineSettings, Stalls } from '../cluster/machineSettings';
+import { ASSUMED_STALLS, type MachineSettings, type Stalls } from '../cluster/machineSettings';
 import { isDemonstrationLoad, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { medianOf } from '../delays/delayTail';
@@ -12,7 +12,7 @@ import { IDEAL, type Environment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { statementOf } from '../experiment/liveSettings';
 import { conditionsOfParticipants, nonParticipants } from '../experiment/participants';
-import { ASSUMED_STALLS, ASSUMED_WRITES_PER_SECOND, MOST_LOAD } from './advice';
+import { ASSUMED_WRITES_PER_SECOND, MOST_LOAD } from './advice';
 
 /**
  * All that a user can state about a cluster, with every default resolved. Predictions take a description whole, and a

@@ -4,12 +4,12 @@ import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { stabilityIn } from '../../../src/lab/predict/stability';
+import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentIn } from '../../main/cli/raftLab';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import {
   withTimeouts,
-  ASSUMED_STALLS,
   DEFAULT_GOAL,
   FAILOVER_GOALS,
   type AdviceGoal,

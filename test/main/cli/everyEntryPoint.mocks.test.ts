@@ -10,16 +10,12 @@ import { withAdvised } from '../../../src/renderer/state/advisor/triedOnLive';
 import { readDraft } from '../../../src/renderer/state/experiments/draft';
 import { NEW_SWEEP, withLive } from '../../../src/renderer/state/experiments/liveDraft';
 import { LabError } from '../../../src/shared/basics/errors';
+import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { FIRST_SETTINGS, liveSettingsSchema } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { beyondSetup, experimentOf, NO_FAULTS, setupOf } from '../../../src/shared/pools/setup';
-import {
-  adviceRequestSchema,
-  ASSUMED_STALLS,
-  DEFAULT_GOAL,
-  timingAt,
-} from '../../../src/shared/predict/advice';
+import { adviceRequestSchema, DEFAULT_GOAL, timingAt } from '../../../src/shared/predict/advice';
 import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
 import { describeLive } from '../../../src/shared/predict/description';
 import { loadRemarks, timingRemarks, unrecordedRemarks } from '../../../src/shared/predict/liveCluster';

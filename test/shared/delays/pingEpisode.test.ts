@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 import { episodeWarning } from '../../../src/shared/predict/episodeWarning';
-import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
 import { seededRandom } from '../../../src/node/random';
 
 /** Round trips in ms; null for a lost ping. */

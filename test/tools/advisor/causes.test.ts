@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
+import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { delay, requestFor, type Given } from './requests';

@@ -7,9 +7,10 @@ import { improvementsFor } from '../../../lab/predict/improvements';
 import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
 import { recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
+import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 import { ASSUMED_CONDITIONS, clusterQuestion, resolveInputs } from '../../../shared/predict/adviceInputs';
-import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
+import type { Recommendation } from '../../../shared/predict/advice';
 import { cappedLoadInWords } from '../../../shared/predict/caveatWords';
 import { describeCluster, type ClusterDescription } from '../../../shared/predict/description';
 import {

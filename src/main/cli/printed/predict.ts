@@ -5,7 +5,7 @@ import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
-import { ASSUMED_STALLS, type Improvement, type Recommendation } from '../../../shared/predict/advice';
+import type { Improvement, Recommendation } from '../../../shared/predict/advice';
 import type { EveryField } from '../../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
 import {
@@ -42,7 +42,7 @@ import {
   type PredictQuestion,
   type SimulatedCrashes,
 } from '../../../shared/predict/prediction';
-import type { MachineSettings } from '../../../shared/cluster/machineSettings';
+import { ASSUMED_STALLS, type MachineSettings } from '../../../shared/cluster/machineSettings';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';

@@ -1,10 +1,6 @@
 import { same } from '../../../shared/basics/same';
-import {
-  ASSUMED_STALLS,
-  DEFAULT_TIMEOUTS,
-  type AdviceEnvironment,
-  type Timeouts,
-} from '../../../shared/predict/advice';
+import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
+import { DEFAULT_TIMEOUTS, type AdviceEnvironment, type Timeouts } from '../../../shared/predict/advice';
 import { resolveInputs } from '../../../shared/predict/adviceInputs';
 import { withSiteLinks, withSiteSources } from '../../../shared/predict/adviceLinks';
 import {

@@ -1,9 +1,8 @@
 import { same } from '../../../shared/basics/same';
-import type { MachineSettings, Stalls } from '../../../shared/cluster/machineSettings';
+import { ASSUMED_STALLS, type MachineSettings, type Stalls } from '../../../shared/cluster/machineSettings';
 import { FIRST_SETTINGS } from '../../../shared/cluster/settings';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
-import { ASSUMED_STALLS } from '../../../shared/predict/advice';
 import { TIMING_INPUTS } from '../../../shared/predict/evidence';
 import {
   advisedCluster,

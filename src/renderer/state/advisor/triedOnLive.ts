@@ -1,12 +1,12 @@
 import { same } from '../../../shared/basics/same';
 import { hasClients } from '../../../shared/cluster/load';
-import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
+import { ASSUMED_STALLS, machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings, Timing } from '../../../shared/cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { delayWithP99 } from '../../../shared/delays/delayWords';
 import { predictedWrite } from '../../../shared/experiment/chargedWrites';
-import { ASSUMED_STALLS, DEFAULT_GOAL, type AdviceRequest } from '../../../shared/predict/advice';
+import { DEFAULT_GOAL, type AdviceRequest } from '../../../shared/predict/advice';
 import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
 import { asSimulated, describeCluster } from '../../../shared/predict/description';
 import { sourceOf } from '../../../shared/predict/evidence';

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { same } from '../../../shared/basics/same';
-import { MAX_STALLS_PER_DAY, type Stalls } from '../../../shared/cluster/machineSettings';
+import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, type Stalls } from '../../../shared/cluster/machineSettings';
 import type { DelayFile } from '../../../shared/delays/delayFile';
 import type { Distribution } from '../../../shared/delays/distribution';
-import { ASSUMED_STALLS } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, resolveInputs } from '../../../shared/predict/adviceInputs';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import DistributionField from '../ui/DistributionField.vue';

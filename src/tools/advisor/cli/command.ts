@@ -1,10 +1,13 @@
 import { computeAdvice } from '../computeAdvice';
 import { systemAdvice, systemAlternatives } from '../systemAdvice';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
-import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../../../shared/cluster/machineSettings';
+import {
+  ASSUMED_STALLS,
+  MAX_STALLS_PER_DAY,
+  MAX_WRITES_PER_SECOND,
+} from '../../../shared/cluster/machineSettings';
 import {
   adviceEnvironmentSchema,
-  ASSUMED_STALLS,
   ASSUMED_WRITES_PER_SECOND,
   DEFAULT_GOAL,
   FAILOVER_GOALS,
