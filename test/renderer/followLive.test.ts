@@ -9,7 +9,7 @@ import { useMeasurementStore } from '../../src/renderer/state/measurement/measur
 import { useTuningStore } from '../../src/renderer/state/tuning/tuningStore';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { preferencesSchema, type Preferences } from '../../src/shared/contract/preferences';
-import { withFast } from '../../src/shared/experiment/chargedWrites';
+import { durabilityOf, withFast } from '../../src/shared/experiment/chargedWrites';
 import { timeoutsOf, DEFAULT_GOAL } from '../../src/shared/predict/advice';
 import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
@@ -200,10 +200,10 @@ describe('the sweep form', () => {
 
   it('has the write time of Live’s measurement on real nodes, and still follows', async () => {
     const { form } = await withLive(LAN);
-    const disk = () => [form.draft.base.cluster.durability, form.draft.base.environment.persist];
+    const disk = () => [durabilityOf(form.draft.base), form.draft.base.environment.persist];
     form.setEngine('processes');
     expect(disk()).toEqual(['fsync', fixed(0)]);
-    form.editBase(withFast(form.draft.base, true));
+    form.edit({ base: withFast(form.draft.base, true) });
     expect(disk()).toEqual(['os', fixed(1)]);
     form.setEngine('simulation');
     expect(disk()).toEqual(['fsync', fixed(1)]);

@@ -7,7 +7,7 @@ import { experimentSchema, type Experiment } from '../../shared/experiment/exper
 import { asSimulated, type ClusterDescription } from '../../shared/predict/description';
 import { LONGEST_IN_TIMEOUTS } from './sampleSize';
 
-/** Each part of an experiment takes all of its own fields from a description. No experiment has stalls or a write rate. */
+/** Each part of an experiment takes all of its own fields from a description. No crash depends on the stalls or the write rate. */
 const PARTS = {
   cluster: z.object(clusterSettingsSchema.shape),
   environment: z.object(environmentSchema.shape),

@@ -4,10 +4,11 @@ import type { FailoverFigures } from '../../shared/predict/advice';
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { Prediction } from '../../shared/predict/prediction';
-import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import type { RateCaveats, RunCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks, Stability } from '../../shared/predict/stability';
 import { hasCoreOnlySetting } from '../../shared/predict/unpredicted';
 import { majorityOf } from '../../shared/basics/ids';
+import { isJudged } from '../../shared/settings/settings';
 import { expectedSpuriousPerDay } from './expectedSpurious';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
@@ -93,6 +94,14 @@ export function rateCaveatsIn(experiment: Experiment): RateCaveats {
     modelled,
     (cluster, size) => predictSystem(system, { cluster, ...size }, null).simulated,
   );
+}
+
+/** Adds the verdict that an experiment's stalls and write rate ask for, since no trial shows their effect. */
+export function runCaveatsIn(experiment: Experiment): RunCaveats {
+  const caveats = rateCaveatsIn(experiment);
+  if (!isJudged(experiment)) return caveats;
+  const keepsLeader = stabilityIn(experiment).risk !== 'unstable';
+  return { ...caveats, keepsLeader, calculatedSpuriousPerDay: expectedSpuriousPerDay(experiment) };
 }
 
 /** Whether the failover model covers trials of this kind on the cluster. */

@@ -8,10 +8,10 @@ import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { ClusterDescription } from '../../shared/predict/description';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { WhatHelps } from '../../shared/predict/improvement';
-import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import type { RunCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks, Stability } from '../../shared/predict/stability';
 import type { CancelFlag } from './cancellation';
-import { cellPrediction, forecastFor, rateCaveatsIn, risksFor, type CellPrediction } from './forecast';
+import { cellPrediction, forecastFor, runCaveatsIn, risksFor, type CellPrediction } from './forecast';
 import { whatHelps } from './improvements';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
@@ -35,7 +35,7 @@ export interface PredictCalls {
   risks(cluster: ClusterDescription, kind: ExperimentKind, flag?: CancelFlag): Risks;
   stability: typeof stabilityOf;
   cellPrediction: typeof cellPrediction;
-  caveats(experiment: Experiment, flag?: CancelFlag): RateCaveats;
+  caveats(experiment: Experiment, flag?: CancelFlag): RunCaveats;
   curve(request: CurveRequest, flag?: CancelFlag): Promise<CurveLine>;
 }
 
@@ -93,9 +93,9 @@ export async function risks(
   return thread === null ? risksFor(cluster, kind) : thread.ask((calls) => calls.risks(cluster, kind, flag));
 }
 
-/** Runs `rateCaveatsIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
-export async function caveats(experiment: Experiment, flag?: CancelFlag): Promise<RateCaveats> {
-  return thread === null ? rateCaveatsIn(experiment) : thread.ask((calls) => calls.caveats(experiment, flag));
+/** Runs `runCaveatsIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
+export async function caveats(experiment: Experiment, flag?: CancelFlag): Promise<RunCaveats> {
+  return thread === null ? runCaveatsIn(experiment) : thread.ask((calls) => calls.caveats(experiment, flag));
 }
 
 /** Runs `predictCurve` in the same thread as `recommend`, so that it reuses that thread's cached samples. */

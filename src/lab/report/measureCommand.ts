@@ -1,8 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
-import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
+import { durabilityOf, statedWrite } from '../../shared/experiment/chargedWrites';
+import { withJudged } from '../../shared/experiment/liveSettings';
+import { flagOf, JUDGED_IDS, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { nodeTimeoutWords } from '../../shared/cluster/nodeTimeouts';
 import { DEFAULT_CONDITIONS } from '../../shared/experiment/conditions';
-import { distributionLabel, formatDistribution, type Distribution } from '../../shared/delays/distribution';
+import {
+  distributionLabel,
+  formatDistribution,
+  NO_DELAY,
+  type Distribution,
+} from '../../shared/delays/distribution';
 import { IDEAL } from '../../shared/experiment/environment';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { precisionWord, DEFAULT_MIN_TRIALS } from '../../shared/experiment/precision';
@@ -19,6 +26,7 @@ const FLAGGED: readonly SettingId[] = [
   ...SETTING_IDS.filter((id) => SETTINGS[id].path.startsWith('cluster.') && !RESTATED.includes(id)),
   'down',
   'persist',
+  ...JUDGED_IDS,
   'timerNoise',
   'timerQuantum',
   'timerPhase',
@@ -33,7 +41,7 @@ const ALWAYS: readonly SettingId[] = ['nodes', 'electionTimeout', 'heartbeat'];
 export function measureWords(experiment: Experiment): readonly string[] | null {
   const { kind, name, engine, system, cluster, environment, conditions } = experiment;
   const { trials, precision, concurrency, seed } = experiment;
-  const { persist, timerNoise, timerQuantumMs, timerPhase } = environment;
+  const { persist, stall = NO_DELAY, timerNoise, timerQuantumMs, timerPhase } = environment;
   const { nodeTimeouts, leader } = conditions;
   const roundTrips = Object.values(cluster.places?.roundTrips ?? {}).flatMap((row) => Object.values(row));
   const unsaid =
@@ -47,8 +55,14 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
       ...(leader !== undefined && { leader }),
       down: conditions.down.toSorted((a, b) => a - b),
     }) ||
-    !isDeepStrictEqual(environment, { ...IDEAL, persist, timerNoise, timerQuantumMs, timerPhase }) ||
-    [cluster.latency, ...roundTrips, persist, timerNoise].some(isLong);
+    !isDeepStrictEqual(withJudged(environment, {}), {
+      ...IDEAL,
+      persist,
+      timerNoise,
+      timerQuantumMs,
+      timerPhase,
+    }) ||
+    [cluster.latency, ...roundTrips, persist, stall, timerNoise].some(isLong);
   if (unsaid) return null;
   const when = (differs: boolean, ...words: readonly string[]) => (differs ? words : []);
   return [
@@ -76,11 +90,16 @@ function flagWords(id: SettingId, experiment: Experiment): string[] {
   // Other systems take a single election timeout and derive the range from it.
   const { read } = SETTINGS[id === 'electionTimeout' && system !== undefined ? 'electionTimeoutMin' : id];
   const value = read(experiment);
-  // Fast mode flushes writes only if the durability is given explicitly.
-  const isNeeded = ALWAYS.includes(id) || (id === 'durability' && experiment.fast === true);
-  if (!isNeeded && value === read(usual)) return [];
+  if (!(ALWAYS.includes(id) || (isDiskStated(id, experiment) ?? value !== read(usual)))) return [];
   if (value === 'off') return [`--no-${flagOf(id)}`];
   return value === 'on' ? [`--${flagOf(id)}`] : [`--${flagOf(id)}`, value];
+}
+
+/** Whether a fast experiment needs a flag of its disk, whose default differs in fast mode. Null for other flags. */
+function isDiskStated(id: SettingId, experiment: Experiment): boolean | null {
+  if (experiment.fast !== true) return null;
+  if (id === 'persist') return statedWrite(experiment) !== null;
+  return id === 'durability' ? durabilityOf(experiment) === experiment.cluster.durability : null;
 }
 
 /** Whether a distribution is too long for a command line, such as a list of thousands of samples. */

@@ -12,7 +12,7 @@ import type { DowntimeSpread } from '../../shared/results/spread';
 import type { ShownTrial } from '../../shared/figures/trialsFigure';
 import { wilson } from '../../shared/basics/proportion';
 import { unpredicted } from '../../shared/predict/unpredicted';
-import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import type { RunCaveats } from '../../shared/predict/rateCaveats';
 import { describeRun, agreementOfRun, type Predict } from '../predict/runAgreement';
 import { loadWholeRun, type WholeRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
@@ -48,7 +48,7 @@ export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imp
   } | null;
   /** Comparison of the run with simulated elections, or null if the run is not comparable. */
   readonly agreement: RunAgreement | null;
-  readonly caveats?: RateCaveats;
+  readonly caveats?: RunCaveats;
 }
 
 const TAIL_REACH = 1.4;
@@ -63,7 +63,7 @@ export async function readRunReport(
   runsFolder: string,
   runId: string,
   predict: Predict,
-  caveats: (experiment: Experiment) => RateCaveats | Promise<RateCaveats>,
+  caveats: (experiment: Experiment) => RunCaveats | Promise<RunCaveats>,
 ): Promise<RunReport> {
   const { file } = await openRun(runsFolder, runId);
   const run = await loadWholeRun(runsFolder, runId);

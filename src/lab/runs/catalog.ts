@@ -4,6 +4,7 @@ import { searchedText, searchFor } from '../../shared/basics/search';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import { asRun } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { withJudged } from '../../shared/experiment/liveSettings';
 import { stretchOf } from '../../shared/experiment/stretching';
 import { methodOf, taskOf } from '../../shared/pools/method';
 import { hasTrials, isMeasuredRun } from '../../shared/pools/result';
@@ -98,7 +99,9 @@ export class RunCatalog {
 }
 
 /** Equal for experiments whose runs `poolsOf` would put into one row, as far as the settings alone tell. */
-function rowKey(experiment: Experiment): string {
+function rowKey(stored: Experiment): string {
+  // Live judges every run by its own stalls and write rate.
+  const experiment = { ...stored, environment: withJudged(stored.environment, {}) };
   return canonical([
     setupKey(setupOf(asRun(experiment))),
     beyondSetup(experiment),

@@ -2,6 +2,7 @@ import { cached, LruCache } from '../../shared/basics/cache';
 import { canonical } from '../../shared/basics/same';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { statementOf } from '../../shared/experiment/liveSettings';
 import { describeExperiment } from '../../shared/predict/description';
 import { gridSize } from '../../shared/sweep/grid';
 import { rangeAxis } from '../../shared/sweep/preferredCells';
@@ -59,6 +60,7 @@ export class CellPredictions {
             calculatedSpuriousPerDay: assumed + measuredStallsPerDay(describeExperiment(experiment), stalls),
             stallsObservedMs: stalls.observedMs,
           };
-    return { ...counted, summary: { ...summary, ...calculated }, stability };
+    const stated = statementOf(experiment).stalls && ({ areStallsStated: true } as const);
+    return { ...counted, summary: { ...summary, ...calculated, ...stated }, stability };
   }
 }

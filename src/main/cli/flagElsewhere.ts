@@ -9,7 +9,6 @@ import { COMMANDS } from './commands';
 const EQUIVALENTS: readonly (readonly [refused: string, instead: string])[] = [
   ['--for', '--system NAME'],
   ['--system', '--for NAME'],
-  ['--stall', '--kind leader-pause --outage MS'],
   ['--outage', '--stall MS'],
   ['--goal-p99', '--fail-if "downtime p99 > MS"'],
   ['--max-split', '--target RATE'],

@@ -168,12 +168,12 @@ export function predictedPerDay(value: number): string {
 /**
  * Formats a calculated daily rate of spurious elections, noting whether stalls were measured or assumed.
  *
- * @param stallsObservedMs how long stalls were measured; undefined if they are only assumed
+ * @param stallsObservedMs how long stalls were measured; undefined if they were not
  */
-export function calculatedPerDay(value: number, stallsObservedMs?: number): string {
-  const source =
-    stallsObservedMs === undefined ? 'assumed' : `assumed + ${duration(stallsObservedMs, 'coarse')} measured`;
-  return `${predictedPerDay(value)} (stalls ${source})`;
+export function calculatedPerDay(value: number, stallsObservedMs?: number, areStated = false): string {
+  const measured =
+    stallsObservedMs === undefined ? '' : ` + ${duration(stallsObservedMs, 'coarse')} measured`;
+  return `${predictedPerDay(value)} (stalls ${areStated ? 'as stated' : 'assumed'}${measured})`;
 }
 
 /** Formats a daily rate compactly, without the unit: "12", "0.43", "<0.01". */

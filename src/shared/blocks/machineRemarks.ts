@@ -3,6 +3,7 @@ import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
 import { surprisesIn } from '../results/surprises';
 import { stretchOf } from '../experiment/stretching';
+import { SETTINGS } from '../settings/settings';
 import { cellExperiments, experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
 import { addedDelayInWords, addedDelayOf, narrowRangesWarning } from '../predict/addedDelay';
@@ -36,10 +37,19 @@ function stretchRemarks(experiments: readonly Experiment[]): string[] {
   ];
 }
 
+/** Says that a result's trials ran without the stalls that it states. Returns no remark if it states none. */
+export function stallRemarks(experiments: readonly Experiment[]): string[] {
+  const { stall, stallsPerDay } = SETTINGS;
+  return experiments.every((one) => stall.isDefault(one) && stallsPerDay.isDefault(one))
+    ? []
+    : ['Stalls are judged, not injected: they decide whether a range is stable, and change no trial.'];
+}
+
 export function remarksOnRun(experiment: Experiment, summary: Pick<RunSummary, 'addedDelayMs'>): string[] {
   const narrow = narrowRangesWarning([{ experiment, summary }]);
   return [
     ...(narrow === null ? [] : [narrow]),
+    ...stallRemarks([experiment]),
     ...(experiment.fast === true ? [fastRemark(experiment), ...stretchRemarks([experiment])] : []),
   ];
 }
@@ -60,6 +70,7 @@ export function remarksOnSweep({ sweep, cells }: Pick<SweepData, 'sweep' | 'cell
   return [
     ...surprisesIn(results),
     ...(narrow === null ? [] : [narrow]),
+    ...stallRemarks(results.map(({ experiment }) => experiment)),
     ...(sweep.base.fast === true
       ? [
           fastRemark(sweep.base, varied),

@@ -5,10 +5,10 @@ import type { Experiment } from '../experiment/experiment';
 import { skippedFaultsInWords } from '../experiment/skippedFaults';
 import { addedDelayInWords, addedDelayOf } from '../predict/addedDelay';
 import { adviceOnDifference, type Agreement, type RunAgreement, type Verdict } from '../predict/agreement';
+import type { RunCaveats } from '../predict/rateCaveats';
 import { remarksOnRun } from './machineRemarks';
 import { predictedPercent } from '../predict/predictedRate';
-import { cappedLoadInWords, caveatsInWords } from '../predict/caveatWords';
-import type { RateCaveats } from '../predict/rateCaveats';
+import { cappedLoadInWords, caveatsInWords, judgedInWords } from '../predict/caveatWords';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
 import { whyNoRate } from '../results/headlineRate';
@@ -45,7 +45,7 @@ export interface RunResult {
   readonly experiment: Experiment;
   readonly summary: RunSummary;
   readonly agreement: RunAgreement | null;
-  readonly caveats?: RateCaveats;
+  readonly caveats?: RunCaveats;
   /** The 95% confidence intervals of the downtime quantiles. Defaults to `summary.downtimeIntervals`. */
   readonly intervals?: Partial<Record<keyof DowntimeQuantiles, QuantileInterval | null>>;
 }
@@ -64,6 +64,7 @@ export function runBlocks(run: RunResult): Block[] {
   return blocksOf(
     text(withheldVotesWarning(settingsOf(experiment), experiment.conditions.down), 'warn'),
     runFacts(run),
+    text(judgedInWords(caveats, experiment.cluster), caveats.keepsLeader ? 'soft' : 'warn'),
     text(caveatsInWords(caveats, experiment.cluster), 'warn'),
     text(missedPrecisionInWords(experiment.precision, summary), 'warn'),
     text(unfinishedInWords(summary), 'warn'),

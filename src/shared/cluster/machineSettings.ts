@@ -8,10 +8,12 @@ export const MAX_STALLS_PER_DAY = 1_000_000;
 
 export const writeRateSchema = z.number().check(z.minimum(0), z.maximum(MAX_WRITES_PER_SECOND));
 
+export const stallRateSchema = z.number().check(z.minimum(0), z.maximum(MAX_STALLS_PER_DAY));
+
 /** Pauses of a whole node, such as garbage collection, a full disk queue or CPU steal. */
 export const stallsSchema = z.strictObject({
   /** Stalls per node per day. */
-  perDay: z.number().check(z.minimum(0), z.maximum(MAX_STALLS_PER_DAY)),
+  perDay: stallRateSchema,
   duration: distributionSchema,
 });
 export type Stalls = z.infer<typeof stallsSchema>;

@@ -54,11 +54,16 @@ export function isWriteAssumed({ assumesWrite, environment }: Experiment): boole
   return assumesWrite === true && same(environment.persist, ASSUMED_WRITE);
 }
 
-/** Returns the write time that the user stated, or null. On nodes that use their own disk, 0 states none. */
+/** Returns the write time that the user stated, or null. On nodes that use their own disk, 0 is also the default. */
 export function statedWrite(experiment: Experiment): Distribution | null {
-  const { persist } = experiment.environment;
-  if (isWriteAssumed(experiment)) return null;
-  return isNone(persist) && standInWrite(experiment) === undefined ? null : persist;
+  const { assumesWrite, environment } = experiment;
+  const isDefault = isNone(environment.persist) && assumesWrite !== false && !standInWrite(experiment);
+  return isDefault || isWriteAssumed(experiment) ? null : environment.persist;
+}
+
+/** Returns the field that tells a stated write time of 0 from the default. */
+export function statesZero(stated: Distribution | null | undefined): Pick<Experiment, 'assumesWrite'> {
+  return stated && isNone(stated) ? { assumesWrite: false } : {};
 }
 
 /** Gives an experiment a stated write time, or else the one that its method assumes. */
@@ -68,7 +73,7 @@ export function withWrite(
 ): Experiment {
   const assumed = stated ? undefined : standInWrite(experiment);
   const environment = { ...experiment.environment, persist: stated ?? assumed ?? NO_DELAY };
-  return { ...experiment, environment, ...(assumed && { assumesWrite: true }) };
+  return { ...experiment, environment, ...(assumed ? { assumesWrite: true } : statesZero(stated)) };
 }
 
 /** Decides whether a fast experiment flushes. Any other experiment stays as it is. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { stallRateSchema, writeRateSchema } from '../cluster/machineSettings';
 import { distributionSchema, isNone, NO_DELAY } from '../delays/distribution';
 import { MAX_NODES } from '../basics/ids';
 import { lossBurstsSchema } from '../cluster/lossBursts';
@@ -43,6 +44,20 @@ export const environmentSchema = z.strictObject({
   extraEntries: z.array(z.int().min(0).max(1000)).max(MAX_NODES).default([]),
 });
 export type Environment = z.infer<typeof environmentSchema>;
+
+/**
+ * An experiment's environment, with the stalls and the write rate by which its timeouts are judged. No engine applies
+ * these three, and each is assumed if omitted.
+ */
+export const statedEnvironmentSchema = environmentSchema.extend({
+  /** How long a whole node pauses. */
+  stall: z.optional(distributionSchema),
+  /** Stalls per node per day. */
+  stallsPerDay: z.optional(stallRateSchema),
+  /** Durable writes per second on each node. Defaults to the rate of the load. */
+  writesPerSecond: z.optional(writeRateSchema),
+});
+export type StatedEnvironment = z.infer<typeof statedEnvironmentSchema>;
 
 /** The default environment: no added delay, instant writes, exact timers and equal logs. */
 export const IDEAL: Environment = environmentSchema.parse({});

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { conditionsSchema, DEFAULT_CONDITIONS } from './conditions';
-import { environmentSchema, IDEAL } from './environment';
+import { IDEAL, statedEnvironmentSchema } from './environment';
 import { experimentKindSchema } from './experimentKinds';
 import { precisionSchema } from './precision';
 import { clusterSettingsSchema, DEFAULT_SETTINGS } from '../cluster/settings';
@@ -38,7 +38,7 @@ export const experimentFields = z.strictObject({
   /** The third-party system to measure. Defaults to the built-in nodes. */
   system: z.optional(measuredSystemSchema),
   cluster: z._default(clusterSettingsSchema, DEFAULT_SETTINGS),
-  environment: environmentSchema.default(IDEAL),
+  environment: statedEnvironmentSchema.default(IDEAL),
   conditions: conditionsSchema.default(DEFAULT_CONDITIONS),
   /** How a `leader-crash` trial stops the leader: by killing or pausing its process. */
   crash: crashModeSchema.default('kill'),
@@ -46,8 +46,8 @@ export const experimentFields = z.strictObject({
   fast: z.boolean().optional(),
   /** Whether fast mode flushes with durability `fsync`. If false, each write is charged the write time instead. */
   flush: z.boolean().optional(),
-  /** Set if the write time in `environment` is the assumed one, because nobody stated any. */
-  assumesWrite: z.literal(true).optional(),
+  /** True if nobody stated a write time and `environment` has the assumed one, and false if the user stated 0. */
+  assumesWrite: z.boolean().optional(),
   /** How many times slower the clocks run in fast mode. Defaults to `auto` in a new run, and to 1 in a stored one. */
   stretch: z.union([z.literal('auto'), z.int().min(1).max(MAX_STRETCH)]).optional(),
   /** How long a cut, a pause or an isolation lasts, ms; null for kinds without one. */

@@ -1,15 +1,15 @@
 import { same } from '../basics/same';
-import { machineSettingsOf } from '../cluster/machineSettings';
+import { ASSUMED_STALLS, machineSettingsOf, type MachineSettings } from '../cluster/machineSettings';
 import { withNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
-import { durabilityOf, statedWrite, withWrite } from './chargedWrites';
+import { durabilityOf, statedWrite, statesZero, withWrite } from './chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from './conditions';
-import { IDEAL } from './environment';
+import { IDEAL, type StatedEnvironment } from './environment';
 import type { Experiment } from './experiment';
 
 /**
  * This file converts between a cluster's settings and an experiment. An experiment stores ranges per node as a condition
- * and the write time in its environment.
+ * and the write time, the stalls and the write rate in its environment.
  */
 
 /** Returns the settings with which an experiment's cluster starts. Its trials apply the write time. */
@@ -22,34 +22,55 @@ export function settingsOf(
 
 /** Returns the cluster that the user stated for an experiment, whatever the method made of it. */
 export function statementOf(experiment: Experiment): ClusterSettings {
-  const { durability } = experiment.cluster;
+  const { stall, stallsPerDay, writesPerSecond } = experiment.environment;
+  const stalls = {
+    perDay: stallsPerDay ?? ASSUMED_STALLS.perDay,
+    duration: stall ?? ASSUMED_STALLS.duration,
+  };
+  const machine = machineSettingsOf({
+    persist: statedWrite(experiment),
+    stalls: (stall ?? stallsPerDay) === undefined ? null : stalls,
+    writesPerSecond,
+  });
+  return { ...settingsOf(experiment), durability: experiment.cluster.durability, ...machine };
+}
+
+/** Gives an environment the stalls and the write rate of `machine` in place of its own. */
+export function withJudged(environment: StatedEnvironment, machine: MachineSettings): StatedEnvironment {
+  const { stall: _stall, stallsPerDay: _perDay, writesPerSecond: _rate, ...applied } = environment;
+  const { stalls, writesPerSecond = null } = machine;
   return {
-    ...settingsOf(experiment),
-    durability,
-    ...machineSettingsOf({ persist: statedWrite(experiment) }),
+    ...applied,
+    ...(stalls && { stall: stalls.duration, stallsPerDay: stalls.perDay }),
+    ...(writesPerSecond !== null && { writesPerSecond }),
   };
 }
 
 /**
- * Gives a result's experiment the disk of `settings` if its trials would have run the same with that disk, as they do
- * with an assumed and a stated write time of 1 ms.
+ * Gives a result's experiment those parts of `settings` with which its trials would have run the same. That holds for
+ * any stalls and write rate, and for some disks: an assumed write time of 1 ms runs like a stated one.
  */
-export function restated(experiment: Experiment, settings: ClusterSettings): Experiment {
+export function restated(
+  experiment: Experiment,
+  settings: Pick<ClusterSettings, 'durability'> & MachineSettings,
+): Experiment {
+  const judged = { ...experiment, environment: withJudged(experiment.environment, settings) };
   const cluster = { ...experiment.cluster, durability: settings.durability };
-  const withDisk = withWrite({ ...experiment, cluster }, settings.persist);
+  const withDisk = withWrite({ ...judged, cluster }, settings.persist);
   const diskOf = (one: Experiment) => [durabilityOf(one), one.environment.persist];
-  return same(diskOf(withDisk), diskOf(experiment)) ? withDisk : experiment;
+  return same(diskOf(withDisk), diskOf(experiment)) ? withDisk : judged;
 }
 
 /** Returns the fields of an experiment that has these settings, and otherwise these conditions. */
 export function asExperimentFields(
   settings: ClusterSettings,
   conditions: Partial<Conditions> = {},
-): Pick<Experiment, 'cluster' | 'environment' | 'conditions'> {
+): Pick<Experiment, 'cluster' | 'environment' | 'conditions' | 'assumesWrite'> {
   const { nodeTimeouts, persist, stalls: _stalls, writesPerSecond: _rate, ...cluster } = settings;
   return {
     cluster,
-    environment: { ...IDEAL, ...(persist && { persist }) },
+    environment: withJudged({ ...IDEAL, ...(persist && { persist }) }, settings),
     conditions: { ...DEFAULT_CONDITIONS, ...conditions, nodeTimeouts: nodeTimeouts ?? [] },
+    ...statesZero(persist),
   };
 }

@@ -33,7 +33,7 @@ function unlessRefused<T>(parse: (text: string) => T): (text: string) => T | nul
 const TEXTS = { fits: oneOf('name', 'values') };
 
 const DELAYS: FieldForm = {
-  fits: oneOf('latency', 'ownLatency', 'reaction', 'persist', 'timerNoise', 'delay'),
+  fits: oneOf('latency', 'ownLatency', 'reaction', 'persist', 'stall', 'timerNoise', 'delay'),
   read: unlessRefused(parseDistribution),
   takes: `a delay: ${DISTRIBUTION_HELP.replace('a delay is ', '')}`,
 };

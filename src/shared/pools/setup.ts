@@ -9,7 +9,7 @@ import { asExperimentFields, statementOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
 import { timeoutsOf, withTimeouts } from '../predict/advice';
 import { nonDefaults } from '../settings/describe';
-import { SETTINGS } from '../settings/settings';
+import { JUDGED_PATHS, SETTINGS } from '../settings/settings';
 import { canonical, same } from '../basics/same';
 
 /** The settings, system and faults of a live cluster, by which measurements are matched to it. */
@@ -45,7 +45,7 @@ export function predictedExperimentOf(setup: Setup): Experiment {
 /** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */
 export function beyondSetup(experiment: Experiment): string[] {
   const conditions = { ...experiment.conditions, ...NO_FAULTS, nodeTimeouts: [] };
-  return nonDefaults({ ...experiment, conditions }, [SETTINGS.persist.path]);
+  return nonDefaults({ ...experiment, conditions }, [SETTINGS.persist.path, ...JUDGED_PATHS]);
 }
 
 const keys = new WeakMap<Setup, string>();

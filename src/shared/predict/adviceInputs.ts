@@ -87,7 +87,7 @@ export function resolveInputs(
   const lowestLoss = Math.min(...pings.flatMap((file) => file?.facts?.loss ?? []));
   const loss = numberInput(given.loss, highestLoss);
   const writeRate = numberInput(given.writesPerSecond, rateIn(persist, 'count', 1000, MAX_WRITES_PER_SECOND));
-  const stallRate = numberInput(given.stallsPerDay, rateIn(stall, 'count', MS_PER_DAY, MAX_STALLS_PER_DAY));
+  const stallRate = numberInput(given.stallsPerDay, loggedStallsPerDay(stall));
   const syncs = persist && (persist.facts ? persist.facts.count : sampleCount(persist.delay));
   const observed = given.observed ?? observationIn(persist) ?? observationIn(stall);
   return {
@@ -120,6 +120,11 @@ export function resolveInputs(
       ...(latency?.assumedPart && { assumedPart: latency.assumedPart }),
     },
   };
+}
+
+/** Returns the stalls per day in a log of stalls, or undefined if it does not tell. */
+export function loggedStallsPerDay(log: DelayInput | undefined): number | undefined {
+  return rateIn(log, 'count', MS_PER_DAY, MAX_STALLS_PER_DAY);
 }
 
 /** @throws LabError `bad-file` if a file shows more loss than the advisor models */

@@ -1,11 +1,11 @@
-import { percentTick, rangeInWords, threeDigits, type RangeMs } from '../basics/format';
+import { percentTick, predictedPerDay, rangeInWords, threeDigits, type RangeMs } from '../basics/format';
 import { loadInWords } from '../cluster/load';
 import type { CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { USUAL_JITTER } from '../delays/jitter';
 import { asSimulated } from './description';
 import { splitVotesInWords } from './predictedRate';
-import type { OtherRate, RateCaveats } from './rateCaveats';
+import type { OtherRate, RateCaveats, RunCaveats } from './rateCaveats';
 
 export const JITTER = `±${percentTick(USUAL_JITTER)} of jitter`;
 
@@ -26,6 +26,14 @@ export function caveatsInWords({ withJitter, onOwnTicks }: RateCaveats, range: R
     );
   }
   return sentences;
+}
+
+/** Says what an experiment's stalls and write rate mean for its range, or returns null if it states neither. */
+export function judgedInWords(caveats: RunCaveats, range: RangeMs): string | null {
+  const { keepsLeader, calculatedSpuriousPerDay: perDay = null } = caveats;
+  if (keepsLeader === undefined) return null;
+  const rate = perDay === null ? '' : ` Spurious elections on a usual day: ${predictedPerDay(perDay)}.`;
+  return `With the stated stalls and write rate, ${rangeInWords(range)} is predicted ${keepsLeader ? '' : 'not '}to keep a stable leader.${rate}`;
 }
 
 /** Says which load a prediction simulates in place of a higher one or of closed-loop clients; null for any other. */

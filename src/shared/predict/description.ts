@@ -10,7 +10,7 @@ import { predictedWrite } from '../experiment/chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from '../experiment/conditions';
 import { IDEAL, type Environment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
-import { statementOf } from '../experiment/liveSettings';
+import { statementOf, withJudged } from '../experiment/liveSettings';
 import { conditionsOfParticipants, nonParticipants } from '../experiment/participants';
 import { ASSUMED_WRITES_PER_SECOND, MOST_LOAD } from './advice';
 
@@ -71,7 +71,7 @@ export function describeLive(live: Statement): ClusterDescription {
 
 export function describeExperiment(experiment: Experiment): ClusterDescription {
   const { system, conditions } = experiment;
-  const { persist: _persist, ...environment } = experiment.environment;
+  const { persist: _persist, ...environment } = withJudged(experiment.environment, {});
   return describeCluster({ ...environment, ...conditions, ...statementOf(experiment), system });
 }
 

@@ -1,4 +1,4 @@
-import { percentTick, plural, threeDigits } from '../basics/format';
+import { percentTick, plural } from '../basics/format';
 import { same } from '../basics/same';
 import { isSameLoad } from '../cluster/load';
 import { machineSettingsOf } from '../cluster/machineSettings';
@@ -9,12 +9,12 @@ import type { WantedCluster } from '../cluster/wantedCluster';
 import { longestDelayMs } from '../delays/delayTail';
 import { ASSUMED_WRITE, withWrite } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
-import { asExperimentFields } from '../experiment/liveSettings';
+import { asExperimentFields, withJudged } from '../experiment/liveSettings';
 import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
 import { SYSTEMS } from '../systems';
 import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
 import { adviceEnvironmentOf } from './adviceEnvironment';
-import { asSimulated, describeExperiment, describeLive, type ClusterDescription } from './description';
+import { asSimulated, describeLive, type ClusterDescription } from './description';
 
 /**
  * This file converts Live's cluster to an experiment and to the Advisor's inputs. Both take what they simulate from
@@ -55,7 +55,7 @@ export function loadRemarks(
   ];
 }
 
-/** Gives an experiment the live cluster's settings and write time. The experiment's engine must suit the system. */
+/** Gives an experiment the live cluster's settings, disk and stalls. The experiment's engine must suit the system. */
 export function withLiveCluster(experiment: Experiment, live: WantedCluster): Experiment {
   const { system, ...settings } = live;
   const { engine, kind, conditions, environment, trialCapMs } = experiment;
@@ -67,24 +67,10 @@ export function withLiveCluster(experiment: Experiment, live: WantedCluster): Ex
     ...experiment,
     system,
     ...asExperimentFields(isSimulated ? { ...asPredicted(settings), ...rate } : settings, conditions),
-    environment,
+    environment: withJudged(environment, live),
   };
   const timed = withWrite(described, live.persist);
   return trialCapMs === defaultCapMs(experiment) ? withDefaultCap(timed) : timed;
-}
-
-/** Says which of the live cluster's settings no experiment can hold, in one sentence each. */
-export function unrecordedRemarks(live: WantedCluster, experiment: Experiment): string[] {
-  const { writesPerSecond } = describeExperiment(experiment);
-  const isRateLost = (live.writesPerSecond ?? writesPerSecond) !== writesPerSecond;
-  return [
-    ...(live.stalls ? ['Live’s stalls are left out: a sweep calculates with the assumed ones.'] : []),
-    ...(isRateLost
-      ? [
-          `Live’s write rate is left out: a sweep calculates with ${threeDigits(writesPerSecond)} writes per second.`,
-        ]
-      : []),
-  ];
 }
 
 /** Returns a note if the advice for the user's disk rests on a write rate that the user did not state. */

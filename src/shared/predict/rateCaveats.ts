@@ -10,3 +10,9 @@ export interface RateCaveats {
   /** The rate if each server ticks on its own. Null if the servers tick together and the model cannot tell. */
   readonly onOwnTicks?: OtherRate | null;
 }
+
+/** The caveats on a run, with two calculated figures if it states stalls or a write rate. */
+export interface RunCaveats extends RateCaveats {
+  readonly keepsLeader?: boolean;
+  readonly calculatedSpuriousPerDay?: number | null;
+}

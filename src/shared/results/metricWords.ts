@@ -65,7 +65,7 @@ export function shortWords({ unit }: Unit, value: number | null): string {
   }
 }
 
-function numberWords(metric: Unit, value: number | null, stallsObservedMs?: number): string {
+function numberWords(metric: Unit, value: number | null, basis: Partial<Reading> = {}): string {
   if (value === null) return UNKNOWN;
   switch (metric.unit) {
     case 'ms':
@@ -73,7 +73,7 @@ function numberWords(metric: Unit, value: number | null, stallsObservedMs?: numb
     case 'perHour':
       return `${shortWords(metric, value)} per hour`;
     case 'perDay':
-      return calculatedPerDay(value, stallsObservedMs);
+      return calculatedPerDay(value, basis.stallsObservedMs, basis.areStallsStated);
     case 'perSecond':
       return `${shortWords(metric, value)} per second`;
     case 'share':
@@ -90,7 +90,7 @@ export interface ReadingWords {
 
 export function readingParts(metric: Unit, reading: Reading | null): ReadingWords {
   if (reading === null) return { value: UNKNOWN, interval: null };
-  const value = numberWords(metric, reading.value, reading.stallsObservedMs);
+  const value = numberWords(metric, reading.value, reading);
   const bounds = { low: reading.value === 0 ? null : reading.low, high: reading.high };
   return { value, interval: boundsInWords(bounds, (bound) => boundWords(metric, bound)) };
 }

@@ -20,6 +20,7 @@ export interface Reading {
   readonly proportion?: Proportion;
   /** For calculated spurious elections, how long stalls were measured, ms. Undefined if stalls are only assumed. */
   readonly stallsObservedMs?: number;
+  readonly areStallsStated?: true;
 }
 
 interface Subject {
@@ -182,14 +183,15 @@ const TABLE = [
     short: 'Spurious, calc.',
     name: 'calculated spurious elections',
     about:
-      'Expected elections against a leader that is alive and connected to a majority: the cost of short timeouts. Not counted in trials, but calculated from the settings, the stalls and the write rate that the Advisor assumes, and any stalls that real nodes measured during the sweep.',
+      'Expected elections against a leader that is alive and connected to a majority: the cost of short timeouts. Not counted in trials, but calculated from the settings, the stated or assumed stalls and write rate, and any stalls that real nodes measured during the sweep.',
     unit: 'perDay',
     columns: ['calculated_spurious_per_day'],
     better: 'less',
     isOf: elects,
-    read: ({ calculatedSpuriousPerDay, stallsObservedMs }) => {
+    read: ({ calculatedSpuriousPerDay, stallsObservedMs, areStallsStated }) => {
       const reading = alone(calculatedSpuriousPerDay);
-      return reading !== null && stallsObservedMs !== undefined ? { ...reading, stallsObservedMs } : reading;
+      const measured = stallsObservedMs === undefined ? {} : { stallsObservedMs };
+      return reading && { ...reading, ...measured, ...(areStallsStated && { areStallsStated }) };
     },
   },
   {

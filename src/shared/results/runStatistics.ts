@@ -142,6 +142,8 @@ export interface RunSummary extends Readonly<z.infer<typeof runSummarySchema>> {
   readonly calculatedSpuriousPerDay?: number | null;
   /** How long the stalls behind `calculatedSpuriousPerDay` were measured, ms. Undefined if they are only assumed. */
   readonly stallsObservedMs?: number;
+  /** Set if that rate rests on stalls that the user stated. */
+  readonly areStallsStated?: true;
 }
 
 /** Whether a stored summary counts capped trials as "no split vote", as versions up to 0.3.0 did. */

@@ -4,7 +4,7 @@ import { NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
 import { formatPlaces, parsePlaces, placesInShort, placesInWords, PLACES_HELP } from '../delays/placesText';
 import { medianOf } from '../delays/delayTail';
-import { durabilityOf, withFlush } from '../experiment/chargedWrites';
+import { durabilityOf, isWriteAssumed, statedWrite, withFlush } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { setting, type ExperimentFrame, type NumberField } from './setting';
 import {
@@ -341,7 +341,9 @@ export const CLUSTER_SETTINGS = {
     belongsTo: onRealNodes,
     of: durabilityOf,
     // Fast mode obeys a durability that is given, and keeps its write time.
-    apply: (durability, experiment) =>
-      withFlush(inCluster(experiment, { durability }), true, experiment.environment.persist),
+    apply: (durability, experiment) => {
+      const write = isWriteAssumed(experiment) ? experiment.environment.persist : statedWrite(experiment);
+      return withFlush(inCluster(experiment, { durability }), true, write);
+    },
   }),
 };

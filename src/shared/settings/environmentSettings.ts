@@ -1,12 +1,12 @@
 import { lossBurstsSchema, type LossBursts } from '../cluster/lossBursts';
-import { withWrite } from '../experiment/chargedWrites';
-import { environmentSchema, type Environment } from '../experiment/environment';
+import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cluster/machineSettings';
+import { environmentSchema, type Environment, type StatedEnvironment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
 import { setting, type ExperimentFrame } from './setting';
 import { DELAYS, inPercent, numbers, orWord, SHARES, timeIn, times, type ValueForm } from './valueForms';
 
-const inEnvironment = (experiment: Experiment, change: Partial<Environment>): Experiment => ({
+const inEnvironment = (experiment: Experiment, change: Partial<StatedEnvironment>): Experiment => ({
   ...experiment,
   environment: { ...experiment.environment, ...change },
 });
@@ -71,7 +71,41 @@ export const ENVIRONMENT_SETTINGS = {
     example: '0..10/2',
     ...DELAYS,
     of: ({ environment }) => environment.persist,
-    apply: (persist, experiment) => withWrite(experiment, persist),
+    apply: (persist, { assumesWrite: _assumed, ...experiment }) => inEnvironment(experiment, { persist }),
+  }),
+  writeRate: setting('writeRate', {
+    label: 'Write rate',
+    about:
+      'Log syncs per second on each server, by which the timeouts are judged; auto is the rate of the load.',
+    path: 'environment.writesPerSecond',
+    flag: { group: 'Disk and timing', takes: '<n>' },
+    given: true,
+    example: '10,100,1000',
+    ...orWord('auto', numbers('syncs per second', '/s', 0, MAX_WRITES_PER_SECOND)),
+    of: ({ environment }) => ({ is: environment.writesPerSecond ?? null }),
+    apply: ({ is }, experiment) => inEnvironment(experiment, { writesPerSecond: is ?? undefined }),
+  }),
+  stall: setting('stall', {
+    label: 'Stall duration',
+    about: 'Duration of the pauses of a whole node that the leader must survive. No node is made to stall.',
+    path: 'environment.stall',
+    flag: { group: 'Disk and timing', takes: 'delay' },
+    given: true,
+    example: '100,200,400',
+    ...DELAYS,
+    of: ({ environment }) => environment.stall ?? ASSUMED_STALLS.duration,
+    apply: (stall, experiment) => inEnvironment(experiment, { stall }),
+  }),
+  stallsPerDay: setting('stallsPerDay', {
+    label: 'Stalls per node',
+    about: 'Stalls per day on each node.',
+    path: 'environment.stallsPerDay',
+    flag: { group: 'Disk and timing', takes: '<n>' },
+    given: true,
+    example: '1,24,1440',
+    ...numbers('stalls per day', '/day', 0, MAX_STALLS_PER_DAY),
+    of: ({ environment }) => environment.stallsPerDay ?? ASSUMED_STALLS.perDay,
+    apply: (stallsPerDay, experiment) => inEnvironment(experiment, { stallsPerDay }),
   }),
   timerNoise: setting('timerNoise', {
     label: 'Timer noise',

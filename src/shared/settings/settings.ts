@@ -1,3 +1,4 @@
+import type { Experiment } from '../experiment/experiment';
 import { CLUSTER_SETTINGS } from './clusterSettings';
 import { ENVIRONMENT_SETTINGS } from './environmentSettings';
 import type { Setting, SettingId } from './setting';
@@ -15,6 +16,15 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   ...TRIAL_SETTINGS,
   ...ENVIRONMENT_SETTINGS,
 };
+
+/** The settings by which a result's timeouts are judged, and which change none of its trials. */
+export const JUDGED_IDS = ['writeRate', 'stall', 'stallsPerDay'] as const satisfies readonly SettingId[];
+export const JUDGED_PATHS = JUDGED_IDS.map((id) => SETTINGS[id].path);
+
+/** Whether an experiment has other stalls or another write rate than the assumed ones. */
+export function isJudged(experiment: Experiment): boolean {
+  return JUDGED_IDS.some((id) => !SETTINGS[id].isDefault(experiment));
+}
 
 /** Converts a setting id to its flag name: `electionTimeout` → `election-timeout`. */
 export function flagOf(id: SettingId): string {

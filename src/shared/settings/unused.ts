@@ -64,6 +64,12 @@ const RULES: readonly Rule[] = [
     () => 'a simulated leader falls silent in the same way, whether it is killed or paused',
   ],
   [
+    ['writeRate'],
+    ({ system, cluster }) => system === undefined && !cluster.checkQuorum,
+    (name) => `no leader waits for its followers’ writes. Add ${name('checkQuorum')}`,
+  ],
+  [['stall'], ({ environment }) => environment.stallsPerDay === 0, (name) => `${name('stallsPerDay')} is 0`],
+  [
     ['timerPhase'],
     ({ environment }) => environment.timerQuantumMs === 0,
     (name) => `the timers do not tick. Add ${name('timerQuantum')}`,

@@ -2,7 +2,7 @@ import type { Document } from 'yaml';
 import { LabError } from '../basics/errors';
 import { shortened } from '../basics/issues';
 import { isRecord } from '../basics/isRecord';
-import { isWriteAssumed, withFlush } from '../experiment/chargedWrites';
+import { statedWrite, withFlush } from '../experiment/chargedWrites';
 import { keepAsTyped, readYaml } from '../files/yamlText';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { defaultSeed } from '../experiment/seed';
@@ -114,8 +114,8 @@ export function parseSweep(
  */
 function withDefaultDisk(experiment: Experiment, written: unknown, isDurabilityGiven = false): Experiment {
   const { flush = isDurabilityGiven || states(written, 'durability') } = experiment;
-  const isWriteStated = states(written, 'persist') && !isWriteAssumed(experiment);
-  return withFlush(experiment, flush, isWriteStated ? experiment.environment.persist : null);
+  const isWriteStated = states(written, 'persist');
+  return withFlush(experiment, flush, isWriteStated ? statedWrite({ ...experiment, flush }) : null);
 }
 
 /** @param written the raw fields of an experiment file, or of a sweep file's `base` */

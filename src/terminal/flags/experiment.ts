@@ -35,6 +35,7 @@ import { CLUSTER_FLAGS } from './cluster';
 import { builtInWords, whyNoMemberTimeouts } from './memberTimeouts';
 import { precision, within } from './precision';
 import { settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
+import { withLoggedStalls } from './stall';
 
 const MOST_CLUSTERS = 16;
 
@@ -171,7 +172,7 @@ export function experimentOf(
   requireTaken(settings, given, parsed.data);
   const isFlushChosen = flags.durability !== undefined || isDurabilityVaried;
   const write = flags.persist === undefined ? null : parsed.data.environment.persist;
-  const experiment = withFlush(parsed.data, isFlushChosen, write);
+  const experiment = withFlush(withLoggedStalls(parsed.data, flags.stall?.files ?? []), isFlushChosen, write);
   return flags.trialCap === undefined ? withDefaultCap(experiment) : experiment;
 }
 

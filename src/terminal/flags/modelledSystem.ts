@@ -51,7 +51,7 @@ function insteadOf(key: string, system: SystemId): string {
   const advise = `raft-lab advise --for ${system}`;
   if (key === 'durability') return `For the effect of the disk, run ${advise} --persist MS.`;
   const onBuiltIn = `To see its effect on the built-in nodes, run raft-lab measure ${typedName(key)}.`;
-  return key === 'load' ? `${onBuiltIn} For the rate of log syncs, run ${advise} --write-rate N.` : onBuiltIn;
+  return key === 'load' ? `${onBuiltIn} For the rate of log syncs, use --write-rate N.` : onBuiltIn;
 }
 
 function settingOf(

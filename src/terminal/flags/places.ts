@@ -7,7 +7,7 @@ import { SETTINGS } from '../../shared/settings/settings';
 import { textWithFilesRead, type ReadDelays } from '../../shared/sweep/namedFiles';
 import { QUOTE_LISTS, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
-import { fileReader, type GivenLinks } from './delay';
+import { fileReader, type GivenText } from './delay';
 import { readFlagFile } from './flagFile';
 import { settingFlags } from './settings';
 
@@ -17,7 +17,7 @@ const WITH_SITES = /^(?<sites>[^@]+[+,][^@]+)@(?<path>.+)$/;
 const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;
 
 /** `--places`: the nodes' sites, with round-trip times inline, in a file per pair, or in a file with a matrix. */
-export const PLACES_FLAG: Flag<GivenLinks | undefined> = {
+export const PLACES_FLAG: Flag<GivenText | undefined> = {
   ...TYPED,
   about: `${TYPED.about}; a ping file per pair: a:b=empirical:FILE; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
   absent: undefined,

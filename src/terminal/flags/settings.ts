@@ -13,25 +13,28 @@ import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/set
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../shared/systems/measured';
 import { flag, describeDefault, type Flag } from '../commandLine/flag';
-import { delay, type GivenLinks } from './delay';
+import { delay, delayWithFile, type GivenText } from './delay';
 import { requireJitterFits } from './jitter';
 
 /** A flag derived from an entry in `SETTINGS`. Its value is the setting as text, or undefined if not given. */
 export type SettingFlag = Flag<string | undefined>;
 export type SettingTexts = Partial<
-  Readonly<Record<Exclude<SettingId, 'latency' | 'places'> | 'nodeTimeout', string | undefined>>
+  Readonly<Record<Exclude<SettingId, 'latency' | 'places' | 'stall'> | 'nodeTimeout', string | undefined>>
 > & {
-  readonly latency?: GivenLinks | undefined;
-  readonly places?: GivenLinks | undefined;
+  readonly latency?: GivenText | undefined;
+  readonly places?: GivenText | undefined;
+  readonly stall?: GivenText | undefined;
   readonly jitter?: number | undefined;
 };
 
 const DEFAULTS = experimentSchema.parse({});
 const HALF = '50%';
 
-export function settingFlags(
-  isWanted: (setting: Setting) => boolean,
-): Readonly<Record<SettingId, SettingFlag>> {
+type SettingFlags = Readonly<Record<Exclude<SettingId, 'stall'>, SettingFlag>> & {
+  readonly stall: Flag<GivenText | undefined>;
+};
+
+export function settingFlags(isWanted: (setting: Setting) => boolean): SettingFlags {
   const entries = SETTING_IDS.flatMap((id) => {
     const { flag: form } = SETTINGS[id];
     if (form === undefined || !isWanted(SETTINGS[id])) return [];
@@ -41,7 +44,7 @@ export function settingFlags(
     return [[id, { ...made, group }]];
   });
   // The cast is safe: a setting without a flag reads as `undefined`, like a flag that is not given.
-  return Object.fromEntries(entries) as Record<SettingId, SettingFlag>;
+  return Object.fromEntries(entries) as SettingFlags;
 }
 
 /** Builds the flag for a setting. @param placeholder shown for the value in help, such as `<ms>` */
@@ -64,7 +67,9 @@ function settingSwitch(id: SettingId): SettingFlag {
 }
 
 /** Builds the flag for a delay setting, which also accepts `empirical:FILE`. */
-function settingDelay(id: SettingId): SettingFlag {
+function settingDelay(id: SettingId): SettingFlag | SettingFlags['stall'] {
+  if (id === 'stall')
+    return describeDefault(usualOf(id), delayWithFile(id, `${meaningOf(id)}, or empirical:FILE with a log`));
   const { read, ...rest } = delay(`${meaningOf(id)}, or empirical:FILE`);
   const asText = (texts: readonly string[], name: string): string | undefined => {
     const value = read(texts, name);
@@ -88,6 +93,7 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
     ...flags,
     latency: flags.latency?.text,
     places: flags.places?.text,
+    stall: flags.stall?.text,
     loss: flags.loss ?? (base === undefined ? String(lossOf(filesOfFlags(flags))) : undefined),
     nodes: flags.nodes ?? nodesForSites(flags),
     nodeTimeouts: flags.nodeTimeout,
@@ -121,6 +127,7 @@ function usualOf(id: SettingId): string {
   if (id === 'heartbeat') return HALF;
   if (id === 'loss') return 'from the ping output, else 0';
   const usual = SETTINGS[id].read(DEFAULTS);
+  if (id === 'stallsPerDay') return `from the log, else ${usual}`;
   return id === 'trialCap' ? `${usual}, or ten elections if two do not fit` : usual;
 }
 

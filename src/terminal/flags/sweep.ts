@@ -34,6 +34,7 @@ import { notePingFiles } from './pingFiles';
 import { filesOfFlags, nodesForSites } from './settings';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
+import { sweepWithLoggedStalls } from './stall';
 import { reportUnusedFlags } from './unusedFlags';
 import { precision, within } from './precision';
 
@@ -92,7 +93,11 @@ export function sweepOf(flags: SweepValues): Sweep {
     followsNodes ? withHeartbeatForAllNodes(checked(given)) : checked(given),
     flags,
   );
-  const sweep = withPingFiles(varied, [...filesOfFlags(flags), ...files], flags.loss !== undefined);
+  const sweep = withPingFiles(
+    sweepWithLoggedStalls(varied, files),
+    [...filesOfFlags(flags), ...files],
+    flags.loss !== undefined,
+  );
   reportUnusedFlags(flags, experimentsOf(sweep));
   return flags.trialCap === undefined ? withDefaultCapOfCells(sweep) : sweep;
 }

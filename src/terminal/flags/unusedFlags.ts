@@ -33,10 +33,8 @@ export function reportUnusedFlags(flags: SettingTexts, experiments: readonly Exp
 
 /** Like `reportUnusedFlags`, for the experiment behind a prediction. */
 export function reportUnpredictedFlags(flags: SettingTexts, experiment: Experiment): void {
-  reportUnusedFlags(
-    { latency: flags.latency, electionTimeout: flags.electionTimeout, timerPhase: flags.timerPhase },
-    [experiment],
-  );
+  const { latency, electionTimeout, timerPhase, stall, writeRate } = flags;
+  reportUnusedFlags({ latency, electionTimeout, timerPhase, stall, writeRate }, [experiment]);
   noteUnused(flags, LOAD_DETAILS, 'a prediction takes only the rate of commands, and counts each as a write');
   if (flags.persist !== undefined) noteUnused(flags, ['durability'], 'a write takes the time of --persist');
 }

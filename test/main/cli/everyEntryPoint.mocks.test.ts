@@ -10,15 +10,13 @@ import { withAdvised } from '../../../src/renderer/state/advisor/triedOnLive';
 import { readDraft } from '../../../src/renderer/state/experiments/draft';
 import { NEW_SWEEP, withLive } from '../../../src/renderer/state/experiments/liveDraft';
 import { LabError } from '../../../src/shared/basics/errors';
-import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { FIRST_SETTINGS, liveSettingsSchema } from '../../../src/shared/cluster/settings';
-import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { beyondSetup, experimentOf, NO_FAULTS, setupOf } from '../../../src/shared/pools/setup';
 import { adviceRequestSchema, DEFAULT_GOAL, timingAt } from '../../../src/shared/predict/advice';
 import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
 import { describeLive } from '../../../src/shared/predict/description';
-import { loadRemarks, timingRemarks, unrecordedRemarks } from '../../../src/shared/predict/liveCluster';
+import { loadRemarks, timingRemarks } from '../../../src/shared/predict/liveCluster';
 import { flagOf, SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
@@ -89,6 +87,9 @@ const CASES = {
   synchronisedHeartbeat: { value: 'off', effect: 'unpredicted' },
   crashOffset: { value: '50%', effect: 'unpredicted' },
   persist: { value: SLOW_DISK.persist, beside: { checkQuorum: 'on' } },
+  writeRate: { value: '50', beside: SLOW_DISK },
+  stall: { value: '400' },
+  stallsPerDay: { value: '1000', beside: { stall: '400' } },
   timerNoise: { value: 'exponential:30' },
   timerQuantum: { value: '60' },
   timerPhase: { value: 'own', beside: { timerQuantum: '60' } },
@@ -240,7 +241,7 @@ const ROUTES = {
     const cell = cellExperiments(readDraft(withLive(NEW_SWEEP, live)).sweep).find(
       ({ cluster }) => cluster.electionTimeoutMaxMs === live.electionTimeoutMaxMs,
     );
-    return [calculatedFor(cell), [...loadRemarks(live, cell.cluster), ...unrecordedRemarks(live, cell)]];
+    return [calculatedFor(cell), loadRemarks(live, cell.cluster)];
   },
   'Apply to the live cluster after Measure': (live) => {
     const run = withFast(experimentOf({ settings: live, system: undefined, own: NO_FAULTS }), true);
@@ -253,8 +254,6 @@ const NAMED_BY = {
   nodeTimeouts: ['the Advisor that follows Live', 'Try it live', 'Try it live after a reset'],
   leaseReads: ['a new sweep'],
   clients: ['a new sweep'],
-  stall: ['a new sweep'],
-  writeRate: ['a new sweep'],
 };
 
 function expectOnEveryRoute(id, live, expected) {
@@ -318,25 +317,5 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
     // A node that is down is a fault of Live, which no route takes along.
     if (id === 'down') expect(figuresOf(describeLive({ ...live, ...own }))).toEqual(expected);
     else if (!NOT_ON_LIVE.includes(id)) expectOnEveryRoute(id, live, expected);
-  });
-});
-
-describe('a setting of Live that no experiment has', () => {
-  const liveWith = (settings) => setupOf(experimentIn(flagsOf(settings))).settings;
-
-  it('stalls give the figures of predict --stall on every route', async () => {
-    const { out } = await raftLab(`predict --json --stall 400 ${flagsOf(BASE)}`);
-    const expected = { ...(await predicted(BASE)), spuriousPerDay: JSON.parse(out).spurious.perDay };
-    const stalls = { ...ASSUMED_STALLS, duration: parseDistribution('400') };
-    expect(expected).not.toEqual(await predicted(BASE));
-    expectOnEveryRoute('stall', { ...liveWith(BASE), stalls }, expected);
-  });
-
-  it('a write rate gives the spurious elections of that load on every route', async () => {
-    const settings = { ...BASE, ...SLOW_DISK };
-    const { spuriousPerDay } = await predicted({ ...settings, load: '50' });
-    const expected = { ...(await predicted(settings)), spuriousPerDay };
-    expect(expected).not.toEqual(await predicted(settings));
-    expectOnEveryRoute('writeRate', { ...liveWith(settings), writesPerSecond: 50 }, expected);
   });
 });

@@ -36,12 +36,14 @@ const TRIED = {
   reads: ['50%', '--load 50'],
   seed: ['99'],
   stall: ['900'],
+  stallsPerDay: ['1000', '--stall 900'],
   system: ['etcd'],
   timerNoise: ['2'],
   timerPhase: ['own', '--timer-quantum 10'],
   timerQuantum: ['10'],
   trialCap: ['400'],
   valueSize: ['200', '--load 50'],
+  writeRate: ['50', '--check-quorum --persist lognormal:15:1'],
 };
 /** The flags that choose how to run or report, and describe no cluster. */
 const NO_INPUTS =
@@ -61,7 +63,8 @@ describe.each([
     if (code === 2) return { err, figures: 'refused' };
     const { simulated, spurious, ...summary } = JSON.parse(out);
     const { downtimeMs, splitVoteRate } = simulated ?? summary;
-    return { err, figures: JSON.stringify([downtimeMs, splitVoteRate, spurious?.perDay]) };
+    const perDay = spurious?.perDay ?? summary.calculatedSpuriousPerDay;
+    return { err, figures: JSON.stringify([downtimeMs, splitVoteRate, perDay]) };
   }
 
   it('lets every input change a figure, refuses it, or says that it has no effect', async () => {

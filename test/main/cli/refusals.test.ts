@@ -5,7 +5,7 @@ import { raftLab } from './raftLab';
 
 describe('a refused flag names what answers the question', () => {
   it.each([
-    ['measure --stall 500', /Use --kind leader-pause --outage MS\. --stall is a flag of .*advise/],
+    ['advise --outage 500', /Use --stall MS\. --outage is a flag of .*measure/],
     ['measure --goal-p99=500', /Use --fail-if "downtime p99 > MS"/],
     ['predict --goal-p99 500', /for predict\. --goal-p99 is a flag of advise\./],
     ['predict --fail-if x', /--fail-if is a flag of measure and run\./],

@@ -1,10 +1,11 @@
+import { runCaveatsIn } from '../../../lab/predict/forecast';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { runOnNewClusters } from '../../../lab/processes/runOnNewClusters';
 import { membersFor } from '../../../lab/systems/systemSpawner';
 import { computePrediction } from '../../../lab/predict/computePrediction';
-import { rateCaveatsIn } from '../../../lab/predict/forecast';
 import { agreementOfRun, comparedPart, type ComparedTrial } from '../../../lab/predict/runAgreement';
 import { runSimulation } from '../../../lab/simulation/runSimulation';
+import { stallRemarks } from '../../../shared/blocks/machineRemarks';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import type { Experiment } from '../../../shared/experiment/experiment';
@@ -148,7 +149,7 @@ export async function measureAndPrint(
         ? null
         : await agreementOfRun({ experiment, trials, summary }, computePrediction);
     const onWrites = isWriteStated ? null : instantWritesRemark([experiment]);
-    const caveats = stop.signal.aborted ? {} : rateCaveatsIn(experiment);
+    const caveats = stop.signal.aborted ? {} : runCaveatsIn(experiment);
     if (asJson) {
       const compared = agreement === null ? {} : { agreement: agreementAsJson(agreement, experiment) };
       const checked = checks.length === 0 ? {} : { checks };
@@ -168,8 +169,8 @@ export async function measureAndPrint(
       );
       const imprecise = missedPrecisionInWords(experiment.precision, summary);
       const unknown = unknownOutcomesInWords(summary.splitVoteRate);
-      for (const remark of [imprecise, unknown, onWrites, ...caveatsInWords(caveats, experiment.cluster)])
-        if (remark !== null) note(remark);
+      const others = [...caveatsInWords(caveats, experiment.cluster), ...stallRemarks([experiment])];
+      for (const remark of [imprecise, unknown, onWrites, ...others]) if (remark !== null) note(remark);
     } else {
       print(summaryAsText(summary, experiment, agreement, decision, onWrites, caveats));
     }

@@ -7,9 +7,10 @@ import { improvementsFor } from '../../../lab/predict/improvements';
 import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
 import { recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
-import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
+import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
-import { ASSUMED_CONDITIONS, clusterQuestion, resolveInputs } from '../../../shared/predict/adviceInputs';
+import { statementOf, withJudged } from '../../../shared/experiment/liveSettings';
+import { clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { Recommendation } from '../../../shared/predict/advice';
 import { cappedLoadInWords } from '../../../shared/predict/caveatWords';
 import { describeCluster, type ClusterDescription } from '../../../shared/predict/description';
@@ -21,9 +22,8 @@ import {
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
-import { formatDistribution, isNone } from '../../../shared/delays/distribution';
+import { isNone } from '../../../shared/delays/distribution';
 import { lossInWords, worstOf } from '../../../shared/delays/linkFiles';
-import { delayWithFacts } from '../../../terminal/flags/delay';
 import { filesOfFlags, type SettingFlag } from '../../../terminal/flags/settings';
 import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
@@ -54,13 +54,7 @@ const MOST_ELECTIONS = 100_000;
 
 const { timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down } = CELL_FLAGS;
 const persist = describeDefault(`${ASSUMED_WRITE.ms} with durability fsync, else 0`, CELL_FLAGS.persist);
-const stall = describeDefault(
-  formatDistribution(ASSUMED_STALLS.duration),
-  delayWithFacts(
-    'stall',
-    'Duration of a stall that the leader must survive, ms, or empirical:FILE with a log',
-  ),
-);
+const { stall, stallsPerDay, writeRate } = CELL_FLAGS;
 /** `--node-timeout`, whose values are read from the typed text once the system is known. */
 const nodeTimeout: SettingFlag = {
   ...CELL_FLAGS.nodeTimeout,
@@ -73,7 +67,9 @@ const SIMULATED_FLAGS = {
   timerQuantum,
   timerPhase,
   ...grouped('Cluster', { nodeTimeout, candidateTimeout, leader, down }),
-  ...grouped('Disk and timing', { stall }),
+  writeRate,
+  stall,
+  stallsPerDay,
 };
 
 const FULL_LOAD =
@@ -186,7 +182,7 @@ function describeFlags(
   settings: ClusterSettings,
   id: SystemId | undefined,
 ): ClusterDescription {
-  const { places, stall } = flags;
+  const { places } = flags;
   const simulated = Object.fromEntries(Object.entries(flags).filter(([key]) => key in SIMULATED_FLAGS));
   const experiment = experimentOf({
     ...simulated,
@@ -194,8 +190,13 @@ function describeFlags(
     engine: 'simulation',
     nodes: String(settings.nodes),
   });
-  reportUnpredictedFlags(flags, experiment);
-  const { persist, ...environment } = experiment.environment;
+  // Another system's own rules decide whether its write rate matters.
+  reportUnpredictedFlags(id === undefined ? flags : { ...flags, writeRate: undefined }, {
+    ...experiment,
+    cluster: { ...experiment.cluster, checkQuorum: settings.checkQuorum },
+  });
+  const { persist, ...environment } = withJudged(experiment.environment, {});
+  const { stalls, writesPerSecond } = statementOf(experiment);
   return describeCluster({
     ...environment,
     ...experiment.conditions,
@@ -203,7 +204,7 @@ function describeFlags(
     system: measuredSystemSchema.safeParse(id).data,
     // Only the built-in nodes have an assumed write time.
     ...((flags.persist ?? id) !== undefined && { persist }),
-    ...(stall && { stalls: resolveInputs({ stall }, ASSUMED_CONDITIONS).conditions.stalls }),
+    ...machineSettingsOf({ stalls, writesPerSecond }),
   });
 }
 

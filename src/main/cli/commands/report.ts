@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { computePrediction } from '../../../lab/predict/computePrediction';
-import { rateCaveatsIn } from '../../../lab/predict/forecast';
+import { runCaveatsIn } from '../../../lab/predict/forecast';
 import { comparisonReportPage, readComparisonReport } from '../../../lab/report/comparisonReport';
 import { rangesCsv } from '../../../lab/report/rangesCsv';
 import { runReportPage } from '../../../lab/report/runPage';
@@ -117,7 +117,7 @@ async function reportOfOne({ kind, folder }: Kept, flags: Values<typeof FLAGS>):
 }
 
 async function runReport(folder: string): Promise<Report> {
-  const read = await readRunReport(dirname(folder), basename(folder), computePrediction, rateCaveatsIn);
+  const read = await readRunReport(dirname(folder), basename(folder), computePrediction, runCaveatsIn);
   const warnings = damageInWords([{ runId: basename(folder), damage: read.damage }]);
   return { content: runReportPage(read), path: join(folder, REPORT_FILE), warnings };
 }

@@ -9,6 +9,7 @@ import { sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
 import { sweepCaveats } from '../../../lab/sweep/sweepCaveats';
 import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
+import { sweepWithLoggedStalls } from '../../../terminal/flags/stall';
 import { instantWritesRemark } from '../printed/instantWrites';
 import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
@@ -245,8 +246,13 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
   const instead = { ...(engine && { engine }), ...(system && { system }) };
   const { read, files } = fileReader(path);
   const written = parseSweep(text, path, note, instead, given, read);
+  const flagged = withFlags(
+    written,
+    given,
+    statesSetting(text, path, 'nodes') ? written.base.cluster.nodes : 0,
+  );
   const wanted = withPingFiles(
-    withFlags(written, given, statesSetting(text, path, 'nodes') ? written.base.cluster.nodes : 0),
+    sweepWithLoggedStalls(flagged, [...(given.stall?.files ?? []), ...files]),
     [...filesOfFlags(given), ...files],
     given.loss !== undefined || statesSetting(text, path, 'loss'),
   );

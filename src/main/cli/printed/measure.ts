@@ -14,7 +14,7 @@ import { trialsInWords } from '../../../shared/experiment/experimentKinds';
 import { stretchOf } from '../../../shared/experiment/stretching';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import type { RunAgreement } from '../../../shared/predict/agreement';
-import type { RateCaveats } from '../../../shared/predict/rateCaveats';
+import type { RunCaveats } from '../../../shared/predict/rateCaveats';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import {
   isUndecidable,
@@ -110,7 +110,7 @@ export function summaryAsText(
   agreement: RunAgreement | null = null,
   decision: Decision | null = null,
   remark: string | null = null,
-  caveats: RateCaveats = {},
+  caveats: RunCaveats = {},
 ): string {
   return blocksAsText([
     violationBlocks(summary),

@@ -119,7 +119,9 @@ function basisOf(
   const { perDay, duration: length } = cluster.stalls;
   const stalls = `${threeDigits(perDay)} stalls per day per node, ${cluster.assumed.stalls ? `averaging ${ASSUMED_STALLS.duration.meanMs} ms (--stall)` : `of ${delayInWords(length)}`}`;
   const writes = cluster.checkQuorum
-    ? [`Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(cluster)}, set by --load.`]
+    ? [
+        `Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(cluster)}, set by --write-rate or --load.`,
+      ]
     : [];
   return [
     `The leader survives a pause of ${duration(recommended.outlook.survivesPauseMs)} ${NO_LOST_HEARTBEAT}. Spurious elections assume ${stalls}.`,
@@ -246,7 +248,7 @@ function ideals(settings: ClusterSettings): string[] {
   ];
 }
 
-type WithoutFlag = CoreOnly | 'synchronisedHeartbeat' | 'writesPerSecond';
+type WithoutFlag = CoreOnly | 'synchronisedHeartbeat';
 
 /** Formats a prediction as JSON. The `simulated` part has the same keys as the summary of a measurement. */
 export function predictionAsJson(
@@ -267,6 +269,7 @@ export function predictionAsJson(
     timerQuantumMs: timerQuantumMs > 0 ? timerQuantumMs : undefined,
     timerPhase: typed.has('timerPhase') ? timerPhase : undefined,
     stalls: cluster.assumed.stalls ? undefined : cluster.stalls,
+    writesPerSecond: typed.has('writeRate') ? cluster.writesPerSecond : undefined,
   } satisfies { cluster: unknown } & EveryField<
     Exclude<keyof ClusterSettings, keyof MachineSettings> | WithoutFlag
   >;

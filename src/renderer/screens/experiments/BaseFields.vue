@@ -121,7 +121,7 @@ function editLinks(change: Partial<LinkedServers>): void {
       v-if="!hidden.has('persist')"
       :model-value="base.environment.persist"
       v-bind="settingField('persist')"
-      @update:model-value="emit('base', { ...withWrite(base, $event), assumesWrite: undefined })"
+      @update:model-value="emit('base', { assumesWrite: undefined, ...withWrite(base, $event) })"
     />
     <DistributionField
       v-if="simulated && !hidden.has('timerNoise')"

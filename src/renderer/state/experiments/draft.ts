@@ -2,6 +2,7 @@ import { LabError } from '../../../shared/basics/errors';
 import { asSentence } from '../../../shared/basics/format';
 import { whyNotFast } from '../../../shared/experiment/contradictions';
 import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
+import { statementOf, withJudged } from '../../../shared/experiment/liveSettings';
 import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
@@ -249,7 +250,7 @@ export function withNeededClients(base: Experiment): Experiment {
 const MOST_SYSTEM_TRIALS = 30;
 
 /**
- * Switches the form to another system (undefined for the built-in nodes). Size, network and down nodes are kept;
+ * Switches the form to another system (undefined for the built-in nodes). Size, network, stalls and down nodes are kept;
  * timing, load and other conditions get the system's defaults; rejected axes get example values or are removed.
  */
 export function withSystem(draft: SweepDraft, system: MeasuredSystem | undefined): SweepDraft {
@@ -267,7 +268,10 @@ export function withSystem(draft: SweepDraft, system: MeasuredSystem | undefined
       loss,
     },
     conditions: { ...DEFAULTS.conditions, links: conditions.links, down: conditions.down },
-    environment: { ...DEFAULTS.environment, lossBursts: environment.lossBursts },
+    environment: withJudged(
+      { ...DEFAULTS.environment, lossBursts: environment.lossBursts },
+      statementOf(draft.base),
+    ),
   };
   const framed = withFrame(
     { ...draft, base },

@@ -8,7 +8,7 @@ import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { SettingId } from '../../../shared/settings/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
-import { loadRemarks, unrecordedRemarks } from '../../../shared/predict/liveCluster';
+import { loadRemarks } from '../../../shared/predict/liveCluster';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useToastStore } from '../view/toastStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
@@ -103,7 +103,6 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     const { base } = withLive(draft.value, tuning.wanted);
     return [
       ...(base.engine === 'simulation' ? loadRemarks(tuning.wanted, base.cluster) : []),
-      ...unrecordedRemarks(tuning.wanted, base),
       ...tuning.faultRemarks,
     ];
   });

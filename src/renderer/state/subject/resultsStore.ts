@@ -1,6 +1,10 @@
 import { defineStore } from 'pinia';
 import { computed, shallowReactive, shallowRef, watch, watchEffect } from 'vue';
+import { cached } from '../../../shared/basics/cache';
+import { machineSettingsOf, type MachineSettings } from '../../../shared/cluster/machineSettings';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { Experiment } from '../../../shared/experiment/experiment';
+import { restated } from '../../../shared/experiment/liveSettings';
 import type { Origin, PooledTrials } from '../../../shared/results/runs/run';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import type { SweepData } from '../../../shared/sweep/sweepData';
@@ -17,6 +21,7 @@ import {
   whereMeasured,
   type Result,
 } from '../../../shared/pools/result';
+import { useTuningStore } from '../tuning/tuningStore';
 import { useClusterRuns } from './useClusterRuns';
 
 /** Store for results on real nodes: the runs of the tuning panel's cluster, the latest runs, and the cells of sweeps. */
@@ -25,6 +30,7 @@ export const useResultsStore = defineStore('results', () => {
   const measurement = useMeasurementStore();
   const runs = useRunsStore();
   const sweeps = useSweepStore();
+  const tuning = useTuningStore();
 
   lab.onConnected(() => Promise.all([runs.list(), sweeps.readList()]));
 
@@ -103,14 +109,28 @@ export const useResultsStore = defineStore('results', () => {
       : cellResults(info, latestCells.value, whereOf(info.origin, latestMachines.value));
   });
 
-  /** The usable results on real nodes (runs and sweep cells), newest first. */
+  const machine = computed<MachineSettings & Pick<ClusterSettings, 'durability'>>((last) => {
+    const { settings } = tuning.healthy;
+    return share(last, { durability: settings.durability, ...machineSettingsOf(settings) });
+  });
+  /** Restates a result once per machine, so that results stay the same objects while a measurement runs. */
+  const restate = computed(() => {
+    const [settings, known] = [machine.value, new WeakMap<Result, Result>()];
+    return (result: Result): Result =>
+      cached(known, result, () => ({ ...result, experiment: restated(result.experiment, settings) }));
+  });
+
+  /**
+   * The usable results on real nodes (runs and sweep cells), newest first. They have the panel's stalls and write rate,
+   * so that they pool, and are judged and exported, as results of the cluster on screen.
+   */
   const all = computed(() =>
     newestFirst([
       ...latest.value,
       ...stored.value.filter(({ id }) => !latest.value.some((run) => run.id === id)),
       ...freshCells.value,
       ...earlierCells.value,
-    ]),
+    ]).map(restate.value),
   );
 
   /** IDs of the results that are still gaining trials. */

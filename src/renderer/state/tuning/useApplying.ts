@@ -1,7 +1,9 @@
 import { same } from '../../../shared/basics/same';
+import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { FIRST_SETTINGS } from '../../../shared/cluster/settings';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import type { Experiment } from '../../../shared/experiment/experiment';
+import { statementOf } from '../../../shared/experiment/liveSettings';
 import { ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
 import { useReplacementStore } from '../cluster/replacementStore';
@@ -91,6 +93,9 @@ export function useApplying() {
    */
   function applyExperiment(experiment: Experiment, source: string): Promise<boolean> {
     const { settings, system, own } = tuning.setupOfRun(experiment);
+    // The panel keeps its stalls and write rate only if the experiment states none.
+    const { stalls, writesPerSecond } = statementOf(experiment);
+    const wanted = { ...settings, ...machineSettingsOf({ stalls, writesPerSecond }), system };
     const left = beyondSetup(experiment);
     const except = left.length === 0 ? '' : `, except: ${left.join(', ')}`;
     const method = methodOptionsOf(experiment);
@@ -98,7 +103,7 @@ export function useApplying() {
       ({ key, label }) => `${label} is now ${method[key] === true ? 'on' : 'off'}.`,
     );
     const message = [`The live cluster now uses the settings of ${source}${except}.`, ...switched].join(' ');
-    return apply({ ...settings, system }, own, { ...taskOf(experiment), ...method }, message);
+    return apply(wanted, own, { ...taskOf(experiment), ...method }, message);
   }
 
   const reset = (): Promise<boolean> =>

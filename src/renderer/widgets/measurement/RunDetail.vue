@@ -1,11 +1,17 @@
 <script setup lang="ts">
 import { ChartGantt } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, shallowRef } from 'vue';
+import { count, UNKNOWN } from '../../../shared/basics/format';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { beyondSetup, hasFaults, setupOf } from '../../../shared/pools/setup';
+import type { Stability } from '../../../shared/predict/stability';
 import { inexactSettingsInWords } from '../../../shared/results/runs/inexactSettings';
 import { hasUnknownSettings, type RunInfo } from '../../../shared/results/runs/run';
+import { isJudged } from '../../../shared/settings/settings';
+import { keepLoaded } from '../../basics/keepLoaded';
+import { useLabStore } from '../../state/cluster/labStore';
 import DowntimeChart from '../charts/DowntimeChart.vue';
 import SplitVoteChart from '../charts/SplitVoteChart.vue';
-import { count, UNKNOWN } from '../../basics/format';
 import BlockList from '../blocks/BlockList.vue';
 import KindCard from './KindCard.vue';
 import type { Measurement } from '../../state/measurement/measurement';
@@ -29,6 +35,7 @@ const props = defineProps<{
   cell?: { readonly sweepId: string; readonly cell: number };
 }>();
 
+const lab = useLabStore();
 const sweeps = useSweepStore();
 const runs = useRunsStore();
 const measurement = useMeasurementStore();
@@ -39,6 +46,22 @@ measurement.compareWhenWanted(() =>
 const timeline = useTimelineStore();
 const traces = computed<TrialsOf>(() => props.cell ?? { runId: props.run.runId });
 
+/** The stability of the run's range under its own stalls and write rate, if Live could have its settings. */
+const judged = shallowRef<{ readonly experiment: Experiment; readonly stability: Stability } | null>(null);
+keepLoaded(
+  () => (isJudged(props.info.experiment) && !hasUnknownSettings(props.info) ? props.info.experiment : null),
+  async (experiment) => {
+    const setup = setupOf(experiment);
+    if (hasFaults(setup) || beyondSetup(experiment).length > 0) return;
+    await lab.attempt(async (api) => {
+      judged.value = {
+        experiment,
+        stability: await api.stability({ ...setup.settings, system: setup.system }),
+      };
+    });
+  },
+);
+
 const blocks = computed(() => {
   const { experiment, unknownSettings, damage, name } = props.info;
   const { summary } = props.run;
@@ -48,13 +71,17 @@ const blocks = computed(() => {
     hasUnknownSettings(props.info) ? 'full' : 'short',
     unknownSettings,
   );
+  const caveats =
+    judged.value?.experiment === experiment
+      ? { keepsLeader: judged.value.stability.risk !== 'unstable' }
+      : {};
   return [
     violationBlocks(summary),
     name !== titleOfRun(experiment) && text(titleOfRun(experiment)),
     text(assumptionsInWords(experiment, unknownSettings, summary).join(' · '), 'soft'),
     text(damage?.words ?? null, 'warn'),
     text(inexactSettingsInWords([props.info]), 'warn'),
-    runBlocks({ experiment, summary, agreement: agreement.value }),
+    runBlocks({ experiment, summary, agreement: agreement.value, caveats }),
     section(
       'Settings',
       facts([

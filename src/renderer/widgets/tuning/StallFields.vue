@@ -4,7 +4,7 @@ import { same } from '../../../shared/basics/same';
 import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, type Stalls } from '../../../shared/cluster/machineSettings';
 import type { DelayFile } from '../../../shared/delays/delayFile';
 import type { Distribution } from '../../../shared/delays/distribution';
-import { ASSUMED_CONDITIONS, resolveInputs } from '../../../shared/predict/adviceInputs';
+import { loggedStallsPerDay } from '../../../shared/predict/adviceInputs';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import DistributionField from '../ui/DistributionField.vue';
 import NumberField from '../ui/NumberField.vue';
@@ -22,8 +22,7 @@ function change(part: Partial<Stalls>): void {
 let loadedPerDay: number | undefined;
 
 function keepRate(stall: DelayFile): void {
-  const { conditions, evidence } = resolveInputs({ stall }, ASSUMED_CONDITIONS);
-  loadedPerDay = evidence.sources.stallRate === 'measured' ? conditions.stalls.perDay : undefined;
+  loadedPerDay = loggedStallsPerDay(stall);
 }
 
 function setDuration(duration: Distribution): void {
