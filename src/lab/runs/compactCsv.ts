@@ -2,10 +2,13 @@ import { join } from 'node:path';
 import { columnOf, csvRows, VERSION_COLUMN } from '../../shared/basics/csv';
 import { withDelayLabels } from '../../shared/delays/distribution';
 import { SPLIT_VOTE_COLUMN, splitVoteOf, type TrialField } from '../../shared/results/trialColumns';
+import { columnsBesides, settingFields } from '../../shared/settings/columns';
+import type { SettingId } from '../../shared/settings/setting';
+import { JUDGED_IDS, SETTINGS } from '../../shared/settings/settings';
 import type { CountedRun } from './copiedRuns';
 import { RUN_FILES } from './folder';
 import { readTrialRows } from './readTrials';
-import { measuringVersion, SWEEP_COLUMN } from './settingColumns';
+import { followingFields, measuringVersion, SWEEP_COLUMN } from './settingColumns';
 
 /** Identifier columns of the compact CSV, the subset of trials.csv that a plot usually needs. */
 
@@ -27,13 +30,32 @@ const VALUES = [
   'loss',
 ] as const satisfies readonly TrialField[];
 
-export const COMPACT_HEADER = csvRows([
-  [...IDS.map(columnOf), SPLIT_VOTE_COLUMN, ...VALUES.map(columnOf), VERSION_COLUMN, SWEEP_COLUMN],
-]);
+const RELEASED = [
+  ...IDS.map(columnOf),
+  SPLIT_VOTE_COLUMN,
+  ...VALUES.map(columnOf),
+  VERSION_COLUMN,
+  SWEEP_COLUMN,
+];
+/** The settings that Live shows. The sites are part of `latency`. */
+const SHOWN: readonly SettingId[] = [
+  'kind',
+  'persist',
+  'durability',
+  'load',
+  'clients',
+  'nodeTimeouts',
+  ...JUDGED_IDS,
+];
+const SHOWN_NAMES = ['system', 'faults', ...SHOWN.map((id) => SETTINGS[id].column?.name)];
+const APPENDED = columnsBesides(RELEASED).filter(({ name }) => SHOWN_NAMES.includes(name));
+
+export const COMPACT_HEADER = csvRows([[...RELEASED, ...APPENDED.map(({ name }) => name)]]);
 
 /** Yields the compact CSV rows of the trials that count for a run. @throws LabError `bad-file` */
 export async function* compactRows({ folder, file, repeated }: CountedRun): AsyncGenerator<string> {
   let latency: string | null = null;
+  const end = `${followingFields(settingFields(APPENDED, file))}\r\n`;
   for await (const all of readTrialRows(join(folder, RUN_FILES.trials))) {
     const rows = all.filter(({ trial }) => !repeated.has(trial.trial));
     if (rows[0] === undefined) continue;
@@ -47,6 +69,6 @@ export async function* compactRows({ folder, file, repeated }: CountedRun): Asyn
         settings.get(VERSION_COLUMN) ?? measuringVersion(file),
         settings.get(SWEEP_COLUMN) ?? file.sweepId ?? null,
       ]),
-    );
+    ).replaceAll('\r\n', () => end);
   }
 }

@@ -1,3 +1,4 @@
+import type { z } from 'zod';
 import { LimitError } from '../../shared/basics/limits';
 import { parseLimitedJson } from '../../shared/basics/json';
 import { LabError, messageOf } from '../../shared/basics/errors';
@@ -16,10 +17,11 @@ import { columnOf, type CsvValue } from '../../shared/basics/csv';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import { SETTINGS } from '../../shared/settings/settings';
 import { experimentSetup } from '../trial/trialContext';
+import { withAppendedSettings } from './appendedSettings';
 import { experimentInField, type ExperimentCopy } from './experimentField';
 import { joinedParts } from './experimentParts';
 import type { SettingFields } from './rowsOfRun';
-import { DEFAULT_CONDITIONS_LABEL, SUMMARISED_SETTINGS, VALUE_COLUMNS } from './settingColumns';
+import { APPENDED_COLUMNS, INNER_COLUMNS } from './settingColumns';
 import { asWritten, plainValue, type TrialRow } from './trialsCsv';
 
 /** Tolerance for comparing imported numbers, which spreadsheets round to about ten digits. */
@@ -91,7 +93,13 @@ function contradictionOf({ experiment, thinned }: ExperimentCopy, file: TrialsFi
       found: plainValue(String(first[field])),
       wanted: plainValue(String(expected[field])),
     })),
-    ...VALUE_COLUMNS.map(({ name, of }) => ({ name, found: valueIn(fields, name), wanted: of(experiment) })),
+    ...INNER_COLUMNS.map(({ name, of }) => ({ name, found: valueIn(fields, name), wanted: of(experiment) })),
+    // A spreadsheet reads a text such as 1000:20 as a time, and thinning can change the label of a delay.
+    ...APPENDED_COLUMNS.map(({ name, of }) => ({
+      name,
+      found: valueIn(fields, name),
+      wanted: plainValue(String(of(experiment) ?? '')),
+    })).filter(({ wanted }) => typeof wanted !== 'string'),
   ].find(({ found, wanted }) => found !== null && !isSame(found, wanted));
   if (differing === undefined) return null;
   const { name, found, wanted } = differing;
@@ -139,29 +147,25 @@ function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile):
     seed,
     trials,
   };
-  for (const column of VALUE_COLUMNS) {
+  for (const column of INNER_COLUMNS) {
     const value = valueIn(fields, column.name);
     if (value === null || value === column.of(DEFAULTS)) continue;
     const [, clusterKey] = column.path.split('.');
     if (clusterKey === undefined) given[column.path] = value;
     else cluster[clusterKey] = value;
   }
-  const parsed = storedExperimentSchema.safeParse(given);
-  if (!parsed.success) throw new LabError('bad-file', `Line ${row.line}: ${issuesInWords(parsed.error)}.`);
-  return {
-    experiment: parsed.data,
-    unknownSettings: [...unknownLinks, ...missingSettings(parsed.data, fields)],
+  const checked = (schema: z.ZodType<Experiment>, wanted: unknown): Experiment => {
+    const parsed = schema.safeParse(wanted);
+    if (parsed.success) return parsed.data;
+    throw new LabError('bad-file', `Line ${row.line}: ${issuesInWords(parsed.error)}.`);
   };
-}
-
-function missingSettings(experiment: Experiment, fields: SettingFields): string[] {
-  const missing = VALUE_COLUMNS.filter(({ name, of }) => !fields.has(name) && of(experiment) !== null);
-  const hasDefaults = valueIn(fields, 'conditions') === DEFAULT_CONDITIONS_LABEL;
-  return [
-    ...missing.map(({ path }) => path),
-    ...(hasDefaults ? [] : SUMMARISED_SETTINGS),
-    ...(experiment.fast === true ? ['stretch'] : []),
-  ];
+  const appended = withAppendedSettings(checked(experimentSchema, given), fields);
+  const experiment = checked(storedExperimentSchema, appended.experiment);
+  const missing = INNER_COLUMNS.filter(({ name, of }) => !fields.has(name) && of(experiment) !== null);
+  return {
+    experiment,
+    unknownSettings: [...unknownLinks, ...missing.map(({ path }) => path), ...appended.unknownSettings],
+  };
 }
 
 /** Returns a trial's observation period, or null if its kind ends at recovery or the row lacks the value. */

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { withSafeDecimals } from '../../shared/basics/csv';
 import type { ExportRequest, PoolExportKind } from '../../shared/results/export';
 import { runsInName } from '../../shared/results/exportName';
+import { SETTING_COLUMNS, settingFields, type Tested } from '../../shared/settings/columns';
 import { readAbout } from './about';
 import { COMPACT_HEADER, compactRows } from './compactCsv';
 import { distinctRuns, type CountedRun, type DistinctRuns } from './copiedRuns';
@@ -15,7 +16,7 @@ import { MIME_TYPES, outgoingFile, textFile, type OutgoingFile, type Pieces } fr
 import { poolDistinct } from './pool';
 import { readLines, readTrialRows } from './readTrials';
 import { runAsJson } from './runJson';
-import { rowSettings } from './settingColumns';
+import { followingFields, rowSettings } from './settingColumns';
 import { storedRows } from './storedRows';
 import { TERMS_HEADER } from './termsCsv';
 import { TRIALS_HEADER } from './trialsCsv';
@@ -44,7 +45,7 @@ export async function exportRun(
       return exportTogether([run], kind);
     case 'terms': {
       const path = join(folder, RUN_FILES.terms);
-      const rows = storedRows(TERMS_HEADER, [{ path, read: () => termRows(path) }]);
+      const rows = storedRows(EXPORTED_TERMS_HEADER, [{ path, read: () => termRows(path, file) }]);
       return outgoingFile(`${name}-terms.csv`, MIME_TYPES.csv, rows);
     }
     case 'summary':
@@ -112,11 +113,17 @@ async function nameOf(runs: readonly OpenRun[]): Promise<string> {
   return runsInName(await Promise.all(named));
 }
 
-/** Streams the rows of a terms.csv. Those stored by 0.6.0 or earlier lack safe decimals. */
-async function* termRows(path: string): AsyncGenerator<string> {
+const EXPORTED_TERMS_HEADER = `${TERMS_HEADER.trimEnd()}${followingFields(SETTING_COLUMNS.map(({ name }) => name))}\r\n`;
+
+/** Streams the rows of a terms.csv with the run's settings. Those stored by 0.6.0 or earlier lack safe decimals. */
+async function* termRows(path: string, run: Tested): AsyncGenerator<string> {
+  const end = `${followingFields(settingFields(SETTING_COLUMNS, run))}\r\n`;
   let isFirst = true;
   for await (const lines of readLines(path)) {
-    yield withSafeDecimals(isFirst ? lines.slice(endOfLineAt(lines, 0)) : lines);
+    yield withSafeDecimals(isFirst ? lines.slice(endOfLineAt(lines, 0)) : lines).replaceAll(
+      /\r?\n/g,
+      () => end,
+    );
     isFirst = false;
   }
 }

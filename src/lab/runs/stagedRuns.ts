@@ -8,7 +8,7 @@ import { MAX_CELLS } from '../../shared/sweep/values';
 import { SummaryBuilder } from '../trial/summary';
 import { appendTo, isCellId } from './folder';
 import { RowsOfRun } from './rowsOfRun';
-import { SWEEP_COLUMN, VALUE_COLUMNS, WITHOUT_SETTINGS } from './settingColumns';
+import { SWEEP_COLUMN, INNER_COLUMNS, WITHOUT_SETTINGS } from './settingColumns';
 import { RECORDS_HEADER, type TrialRow } from './trialsCsv';
 import { TrialWriter } from './trialWriter';
 
@@ -101,6 +101,6 @@ function runKeyOf({ trial, settings }: TrialRow): string {
   // Up to 0.6.0, rows did not name their sweep, so only seed and settings tell the cells of two sweeps apart.
   return [
     ...SAME_IN_A_RUN.map((field) => (field === 'latency' ? withDelayLabels(trial.latency) : trial[field])),
-    ...VALUE_COLUMNS.map(({ name }) => settings.get(name)),
+    ...INNER_COLUMNS.map(({ name }) => settings.get(name)),
   ].join();
 }

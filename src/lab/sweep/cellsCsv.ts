@@ -2,13 +2,14 @@ import { columnOf, csvRows, VERSION_COLUMN, type CsvValue } from '../../shared/b
 import { crashOf, type Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { distributionLabel, withDelayLabels } from '../../shared/delays/distribution';
+import { SETTING_COLUMNS, type SettingColumn } from '../../shared/settings/columns';
 import type { SweepCell } from '../../shared/sweep/sweepData';
 import type { SweepAxis } from '../../shared/sweep/axis';
 import { preferredCells } from '../../shared/sweep/preferredCells';
 import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/results/metrics';
 import { placesLabel } from '../../shared/delays/placesText';
 import { winnersInCsv, winnersOf } from '../../shared/results/wins';
-import { APPENDED_COLUMNS, REPEATED_COLUMNS, SWEEP_COLUMN, type SettingColumn } from '../runs/settingColumns';
+import { REPEATED_COLUMNS, SWEEP_COLUMN } from '../runs/settingColumns';
 import type { SweepFile } from './sweepFiles';
 
 /** The data of one cell that its row in cells.csv is built from. */
@@ -62,7 +63,7 @@ function trailingColumns(
     [VERSION_COLUMN, versions.raftLab],
     [SWEEP_COLUMN, sweepId],
     ['recommended', recommended.size === 0 ? null : recommended.has(cell)],
-    ...APPENDED_COLUMNS.map(valueOf),
+    ...SETTING_COLUMNS.map(valueOf),
   ];
 }
 

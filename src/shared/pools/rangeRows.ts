@@ -48,6 +48,7 @@ export interface RangeRow {
   /** The row's measured results, or null for a current or recommended range that has no trials yet. */
   readonly measured:
     | (Pick<Result, 'of' | 'name' | 'startedAt' | 'experiment'> & {
+        readonly unknownSettings?: readonly string[] | undefined;
         readonly summary: Figures;
         readonly parts: readonly Pick<Result, 'id' | 'of'>[];
       })

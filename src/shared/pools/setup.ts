@@ -8,6 +8,7 @@ import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { asExperimentFields, statementOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
 import { timeoutsOf, withTimeouts } from '../predict/advice';
+import type { Tested } from '../settings/columns';
 import { nonDefaults } from '../settings/describe';
 import { JUDGED_PATHS, SETTINGS } from '../settings/settings';
 import { canonical, same } from '../basics/same';
@@ -40,6 +41,20 @@ export function experimentOf({ settings, system, own }: Setup): Experiment {
 export function predictedExperimentOf(setup: Setup): Experiment {
   const simulated: Experiment = { ...experimentOf(setup), engine: 'simulation' };
   return setup.system === undefined ? withWrite(simulated, setup.settings.persist) : simulated;
+}
+
+/** The settings of an experiment that mean nothing without trials. */
+const OF_TRIALS = ['trialCapMs', 'stretch', SETTINGS.crash.path];
+
+/** Returns the settings behind what happened on the live cluster outside any measurement. */
+export function testedOnLive(setup: Setup): Tested {
+  const ofDisturbance = [SETTINGS.kind, SETTINGS.synchronisedHeartbeat].map(({ path }) => path);
+  return { experiment: experimentOf(setup), unknownSettings: [...OF_TRIALS, ...ofDisturbance] };
+}
+
+/** Returns the settings behind the prediction for a setup. */
+export function testedByPrediction(setup: Setup): Tested {
+  return { experiment: predictedExperimentOf(setup), unknownSettings: OF_TRIALS, isPredicted: true };
 }
 
 /** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */

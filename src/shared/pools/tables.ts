@@ -2,16 +2,10 @@ import { VERSION_COLUMN, type CsvTable, type CsvValue } from '../basics/csv';
 import { nodeLetter } from '../basics/ids';
 import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
-import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
-import type { WantedCluster } from '../cluster/wantedCluster';
-import { distributionLabel, NO_DELAY } from '../delays/distribution';
-import { placesLabel } from '../delays/placesText';
-import { crashOf } from '../experiment/experiment';
-import { settingsOf } from '../experiment/liveSettings';
 import { winnersInCsv, winnersOf } from '../results/wins';
-import { nonDefaults } from '../settings/describe';
-import { SETTINGS } from '../settings/settings';
+import { SETTING_COLUMNS, settingFields, withSettingColumns, type Tested } from '../settings/columns';
 import type { RangeRow, Standing } from './rangeRows';
+import { NO_FAULTS, testedOnLive } from './setup';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
@@ -28,9 +22,9 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
       const { label, detail, isCurrent, isRecommended, isRunning, measured, standing } = row;
       if (measured === null) return [];
       const { of, parts, name, startedAt, experiment, summary } = measured;
-      const { cluster, system } = experiment;
+      const { cluster } = experiment;
       const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
-      return {
+      const fields = {
         // Replace en dashes, because a spreadsheet may not read the file as UTF-8.
         label: label.replaceAll('–', '-'),
         detail: [detail, isRunning && 'measuring'].filter(Boolean).join(', '),
@@ -49,9 +43,8 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         downtime_p99_ms: rounded(downtimeMs.p99),
         downtime_p99_low_95_ms: rounded(downtimeIntervals?.p99.low ?? null),
         downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high ?? null),
-        ...settingsRow({ ...settingsOf(experiment), system }),
-        crash_mode: crashOf(experiment),
-        faults: nonDefaults(experiment, [SETTINGS.nodeTimeouts.path, SETTINGS.persist.path]).join(', '),
+        ...leadingSettings(measured),
+        ...settingsNamed(measured, 'crash_mode', 'faults'),
         run_id: 'runId' in of ? of.runId : null,
         sweep_id: 'runId' in of ? null : of.sweepId,
         cell: 'runId' in of ? null : of.cell,
@@ -59,12 +52,13 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         started_at: startedAt,
         pooled_runs: parts.map(({ id }) => id.replaceAll(/[% ]/g, encodeURIComponent)).join(' '),
         ...predictedRow(row),
-        node_timeouts: nodeTimeoutsField(experiment.conditions),
+        ...settingsNamed(measured, 'node_timeouts'),
         wins: winnersInCsv(winnersOf(experiment, summary)),
-        persist: distributionLabel(experiment.environment.persist),
+        ...settingsNamed(measured, 'persist'),
         ...VERSION,
         unstable: row.stability ? row.stability.risk === 'unstable' : (row.isUnstable ?? null),
       };
+      return { fields, tested: measured };
     }),
   );
 }
@@ -85,43 +79,50 @@ function predictedRow({ forecast, stability }: RangeRow): Row {
 
 export function manualTable(elections: readonly ManualElection[]): CsvTable {
   return tableOf(
-    elections.map(({ at, cause, downtimeMs, leader, term, reachable, cluster, splitTerms }) => ({
-      recovered_at: at,
-      cause,
-      downtime_ms: rounded(downtimeMs),
-      new_leader: nodeLetter(leader),
-      new_term: term,
-      reachable,
-      ...settingsRow(cluster),
-      node_timeouts: nodeTimeoutsField(cluster),
-      ...VERSION,
-      split_terms: splitTerms,
-      split_vote: splitTerms === null ? null : Number(splitTerms > 0),
-      persist: distributionLabel(cluster.persist ?? NO_DELAY),
-    })),
+    elections.map(({ at, cause, downtimeMs, leader, term, reachable, cluster, splitTerms }) => {
+      const { system, ...settings } = cluster;
+      const tested = testedOnLive({ settings, system, own: NO_FAULTS });
+      const fields = {
+        recovered_at: at,
+        cause,
+        downtime_ms: rounded(downtimeMs),
+        new_leader: nodeLetter(leader),
+        new_term: term,
+        reachable,
+        ...leadingSettings(tested),
+        ...settingsNamed(tested, 'node_timeouts'),
+        ...VERSION,
+        split_terms: splitTerms,
+        split_vote: splitTerms === null ? null : Number(splitTerms > 0),
+        ...settingsNamed(tested, 'persist'),
+      };
+      return { fields, tested };
+    }),
   );
 }
 
-function settingsRow(cluster: WantedCluster): Row {
-  return {
-    system: cluster.system ?? 'raft-lab',
-    nodes: cluster.nodes,
-    election_timeout_min_ms: cluster.electionTimeoutMinMs,
-    election_timeout_max_ms: cluster.electionTimeoutMaxMs,
-    heartbeat_ms: cluster.heartbeatMs,
-    latency: distributionLabel(cluster.latency),
-    places: cluster.places ? placesLabel(cluster.places) : null,
-    loss: cluster.loss,
-    pre_vote: cluster.preVote,
-    check_quorum: cluster.checkQuorum,
-    durability: cluster.durability,
-    load: loadInFull(cluster),
-  };
+/** Returns setting columns that have a released place among the results. All others are appended. */
+function settingsNamed(tested: Tested, ...names: readonly string[]): Row {
+  const columns = names.flatMap((name) => SETTING_COLUMNS.filter((column) => column.name === name));
+  const fields = settingFields(columns, tested);
+  return Object.fromEntries(columns.map(({ name }, at) => [name, fields[at] ?? null]));
 }
 
-/** Formats ranges per node as `--node-timeout` takes them: `A=150-300 B=200-350`. */
-function nodeTimeoutsField({ nodeTimeouts }: Pick<WantedCluster, 'nodeTimeouts'>): string | null {
-  return nodeTimeoutWords(nodeTimeouts ?? []).join(' ') || null;
+function leadingSettings(tested: Tested): Row {
+  return {
+    ...settingsNamed(tested, 'system', 'nodes', 'election_timeout_min_ms', 'election_timeout_max_ms'),
+    ...settingsNamed(
+      tested,
+      'heartbeat_ms',
+      'latency',
+      'places',
+      'loss',
+      'pre_vote',
+      'check_quorum',
+      'durability',
+    ),
+    load: loadInFull(tested.experiment.cluster),
+  };
 }
 
 const rounded = (ms: number | null): number | null => (ms === null ? null : Number(ms.toFixed(3)));
@@ -129,6 +130,9 @@ const rounded = (ms: number | null): number | null => (ms === null ? null : Numb
 const significant = (value: number | undefined): number | null =>
   value === undefined ? null : Number(value.toPrecision(4));
 
-function tableOf(rows: readonly Row[]): CsvTable {
-  return { columns: Object.keys(rows[0] ?? {}), rows: rows.map((row) => Object.values(row)) };
+function tableOf(rows: readonly { readonly fields: Row; readonly tested: Tested }[]): CsvTable {
+  return withSettingColumns(
+    { columns: Object.keys(rows[0]?.fields ?? {}), rows: rows.map(({ fields }) => Object.values(fields)) },
+    rows.map(({ tested }) => tested),
+  );
 }

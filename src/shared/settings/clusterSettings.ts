@@ -2,7 +2,14 @@ import { MAX_NODES } from '../basics/ids';
 import { durabilitySchema, MAX_TIMEOUT_MS, type CommonSettings } from '../cluster/settings';
 import { NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
-import { formatPlaces, parsePlaces, placesInShort, placesInWords, PLACES_HELP } from '../delays/placesText';
+import {
+  formatPlaces,
+  parsePlaces,
+  PLACES_HELP,
+  placesInShort,
+  placesInWords,
+  placesLabel,
+} from '../delays/placesText';
 import { medianOf } from '../delays/delayTail';
 import { durabilityOf, isWriteAssumed, statedWrite, withFlush } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
@@ -100,6 +107,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Election timeout',
     about: 'A follower picks each timeout uniformly at random from this range.',
     path: 'cluster.electionTimeoutMaxMs',
+    column: null,
     flag: { group: 'Cluster', takes: '<min-max>' },
     listed: 'always',
     example: '150-155,150-175,150-200,150-300',
@@ -113,6 +121,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Minimum election timeout',
     about: 'Lower bound of the election timeout range.',
     path: 'cluster.electionTimeoutMinMs',
+    column: 'election_timeout_min_ms',
     field: TIMEOUT,
     listed: 'never',
     example: '50..300/50',
@@ -132,6 +141,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Maximum election timeout',
     about: 'Upper bound of the election timeout range.',
     path: 'cluster.electionTimeoutMaxMs',
+    column: 'election_timeout_max_ms',
     field: TIMEOUT,
     listed: 'never',
     example: '175..300/25',
@@ -144,6 +154,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Timeout range width',
     about: 'Difference between the maximum and minimum election timeout.',
     path: 'cluster.electionTimeoutMaxMs',
+    column: null,
     listed: 'never',
     example: '10..150/20',
     ...times(0, MAX_TIMEOUT_MS),
@@ -158,6 +169,8 @@ export const CLUSTER_SETTINGS = {
     label: 'Heartbeat',
     about: 'Interval between the leader’s heartbeats.',
     path: 'cluster.heartbeatMs',
+    column: 'heartbeat_ms',
+    inCsv: ({ cluster }) => cluster.heartbeatMs,
     flag: { group: 'Cluster', takes: '<ms>' },
     field: HEARTBEAT,
     listed: 'always',
@@ -188,6 +201,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Sites',
     about: 'The site of each node. The one-way delay between two sites is half their round trip.',
     path: 'cluster.places',
+    inCsv: ({ cluster: { places } }) => (places ? placesLabel(places) : null),
     flag: { group: 'Network', takes: '<sites>' },
     given: true,
     example: 'none,a+b+c@1,us-east+us-east+london',
@@ -252,7 +266,6 @@ export const CLUSTER_SETTINGS = {
     about: 'Client commands arrive at fixed intervals (even) or independently of each other (poisson).',
     path: 'cluster.arrivals',
     flag: { group: 'Load', takes: '<kind>' },
-    column: 'arrivals',
     given: true,
     example: arrivalsSchema.options.join(','),
     ...choices(arrivalsSchema.options),
@@ -265,7 +278,6 @@ export const CLUSTER_SETTINGS = {
       'Number of closed-loop clients. Each sends its next command as soon as the previous one is answered.',
     path: 'cluster.clients',
     flag: { group: 'Load', takes: '<n>' },
-    column: 'clients',
     given: true,
     example: '1,8,64,500',
     ...numberOf('clients', { unit: '', min: 0, max: MAX_CLIENTS, step: 10, whole: true }),
@@ -292,7 +304,6 @@ export const CLUSTER_SETTINGS = {
     about: 'Fraction of load commands that read a key. Reads add no log entry.',
     path: 'cluster.reads',
     flag: { group: 'Load', takes: '<p>' },
-    column: 'reads',
     field: { unit: '%', min: 0, max: 100, step: 10 },
     given: true,
     example: '0%..100%/25',
@@ -307,7 +318,6 @@ export const CLUSTER_SETTINGS = {
       'The leader serves reads without contacting a majority while its lease lasts. Assumes that no clock stops and that clock rates differ by less than 10%.',
     path: 'cluster.leaseReads',
     flag: { group: 'Load', takes: 'switch' },
-    column: 'lease_reads',
     example: 'off,on',
     ...ON_OFF,
     belongsTo: onRealNodes,
@@ -319,7 +329,6 @@ export const CLUSTER_SETTINGS = {
     about: 'Zipf exponent of key popularity: the n-th key is used in proportion to 1 / n^skew (0: uniform).',
     path: 'cluster.keySkew',
     flag: { group: 'Load', takes: '<s>' },
-    column: 'key_skew',
     given: true,
     example: '0,0.99',
     ...numberOf('', { unit: '', min: 0, max: MAX_KEY_SKEW, step: 0.1 }),
@@ -334,7 +343,6 @@ export const CLUSTER_SETTINGS = {
       'Where data is stored before a node replies: on disk (fsync), in the page cache (os), or only in memory.',
     path: 'cluster.durability',
     flag: { group: 'Disk and timing', takes: '<kind>' },
-    column: 'durability',
     listed: 'inFull',
     example: durabilitySchema.options.join(','),
     ...choices(durabilitySchema.options),

@@ -10,7 +10,7 @@ import { plainLine } from '../basics/plainLine';
 
 const DEFAULTS = experimentSchema.parse({});
 
-const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [] } as const;
+const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [], column: null } as const;
 const always = { ...inFile, listed: 'always', speaksForItself: false } as const;
 
 /** Descriptions of the fields that a sweep cannot vary, and of `down`, whose place here fixes its place in CSV labels. */
@@ -20,6 +20,7 @@ const OTHERS: readonly Description[] = [
     label: 'System',
     about: 'The system measured instead of the built-in nodes.',
     path: 'system',
+    column: { name: 'system', of: ({ system }) => system ?? 'raft-lab' },
     speaksForItself: true,
     isDefault: ({ system }) => system === undefined,
     read: ({ system }) => system ?? '',
@@ -61,6 +62,7 @@ const OTHERS: readonly Description[] = [
     label: 'Engine',
     about: 'Real processes on one machine, or a simulation in virtual time.',
     path: 'engine',
+    column: { name: 'engine', of: ({ engine }) => engine },
     isDefault: ({ engine }) => engine === DEFAULTS.engine,
     read: ({ engine }) => engine,
     valueInWords: ({ engine }) => (engine === 'simulation' ? 'virtual time' : 'real processes'),
@@ -82,6 +84,7 @@ const OTHERS: readonly Description[] = [
     label: 'Clocks',
     about: 'Fast mode slows the clocks if the latency is low, so that the machine’s own delays count less.',
     path: 'stretch',
+    column: { name: 'stretch', of: ({ stretch = 1 }) => stretch },
     speaksForItself: false,
     belongsTo: ({ engine, kind }) => engine === 'processes' && kind === 'leader-crash',
     isDefault: ({ stretch = 1 }) => stretch === 1,
@@ -108,7 +111,8 @@ function inAnyOrder(list: readonly unknown[]): string {
     .join();
 }
 
-const ALL: readonly Description[] = [
+/** Every setting of an experiment, whether a sweep can vary it or not. */
+export const ALL_SETTINGS: readonly Description[] = [
   ...SETTING_IDS.map((id) => SETTINGS[id]).filter((setting) => !OTHERS.includes(setting)),
   ...OTHERS,
 ];
@@ -130,7 +134,7 @@ export function describeSettings(
   unknownSettings: readonly string[] = [],
 ): DescribedSetting[] {
   const isKnown = (path: string): boolean => !isAtAny(path, unknownSettings);
-  return ALL.filter(({ listed, belongsTo, path, isDefault }) => {
+  return ALL_SETTINGS.filter(({ listed, belongsTo, path, isDefault }) => {
     if (listed === 'never' || !belongsTo(experiment)) return false;
     if (which === 'all' || listed === 'always' || (which === 'full' && listed === 'inFull')) return true;
     return isKnown(path) ? !isDefault(experiment) : path === 'system' || path === SETTINGS.places.path;
@@ -157,7 +161,7 @@ export function unknownSettingsInWords(unknownSettings: readonly string[] = []):
 
 /** Returns the label of the setting at a path in an experiment, or null if there is no such setting. */
 export function labelAt(path: string): string | null {
-  return ALL.find((setting) => setting.path === path)?.label ?? null;
+  return ALL_SETTINGS.find((setting) => setting.path === path)?.label ?? null;
 }
 
 /** Lowercases a label for use mid-sentence: `Election timeout` → `election timeout`. `PreVote` is unchanged. */
@@ -170,7 +174,7 @@ export function inSentence(label: string): string {
  * @param omitted paths of the settings to leave out
  */
 export function nonDefaults(experiment: Experiment, omitted: readonly string[] = []): string[] {
-  return ALL.filter(
+  return ALL_SETTINGS.filter(
     ({ path, isDefault }) =>
       /^(environment|conditions)\./.test(path) && !isDefault(experiment) && !isAtAny(path, omitted),
   ).map(({ label, speaksForItself, valueInWords }) =>

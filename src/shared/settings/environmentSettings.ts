@@ -1,5 +1,6 @@
 import { lossBurstsSchema, type LossBursts } from '../cluster/lossBursts';
 import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cluster/machineSettings';
+import { distributionLabel } from '../delays/distribution';
 import { environmentSchema, type Environment, type StatedEnvironment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
@@ -76,8 +77,9 @@ export const ENVIRONMENT_SETTINGS = {
   writeRate: setting('writeRate', {
     label: 'Write rate',
     about:
-      'Log syncs per second on each server, by which the timeouts are judged; auto is the rate of the load.',
+      'Log syncs per second on each server, by which the timeouts are judged. Defaults to the rate of the load.',
     path: 'environment.writesPerSecond',
+    column: 'writes_per_second',
     flag: { group: 'Disk and timing', takes: '<n>' },
     given: true,
     example: '10,100,1000',
@@ -89,6 +91,7 @@ export const ENVIRONMENT_SETTINGS = {
     label: 'Stall duration',
     about: 'Duration of the pauses of a whole node that the leader must survive. No node is made to stall.',
     path: 'environment.stall',
+    inCsv: ({ environment: { stall } }) => (stall === undefined ? null : distributionLabel(stall)),
     flag: { group: 'Disk and timing', takes: 'delay' },
     given: true,
     example: '100,200,400',
@@ -100,6 +103,7 @@ export const ENVIRONMENT_SETTINGS = {
     label: 'Stalls per node',
     about: 'Stalls per day on each node.',
     path: 'environment.stallsPerDay',
+    inCsv: ({ environment }) => environment.stallsPerDay ?? null,
     flag: { group: 'Disk and timing', takes: '<n>' },
     given: true,
     example: '1,24,1440',
@@ -124,6 +128,7 @@ export const ENVIRONMENT_SETTINGS = {
     label: 'Timer tick',
     about: 'Interval between ticks. Timers fire only on a tick, and by default all servers tick together.',
     path: 'environment.timerQuantumMs',
+    column: 'timer_quantum_ms',
     flag: { group: 'Disk and timing', takes: '<ms>' },
     given: true,
     example: '0,1,4,15.6',
@@ -148,6 +153,7 @@ export const ENVIRONMENT_SETTINGS = {
     label: 'Clock drift',
     about: 'Maximum fraction by which each server’s clock runs fast or slow.',
     path: 'environment.clockDriftPpm',
+    column: 'clock_drift_ppm',
     given: true,
     example: '0,100,10000',
     ...numbers('millionths', 'ppm', 0, 100_000),

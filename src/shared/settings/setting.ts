@@ -1,5 +1,7 @@
-import type { CsvValue } from '../basics/csv';
+import { columnOf, type CsvValue } from '../basics/csv';
 import { LabError } from '../basics/errors';
+import { isRecord } from '../basics/isRecord';
+import { withDelayLabels } from '../delays/distribution';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { withUnit, type ValueForm } from './valueForms';
 
@@ -54,18 +56,6 @@ export const SETTING_IDS = [
 ] as const;
 export type SettingId = (typeof SETTING_IDS)[number];
 
-/** The CSV columns of settings, in the order in which they were added. Append new names, so that no column moves. */
-export const COLUMN_ORDER = [
-  'durability',
-  'client_load_per_second',
-  'arrivals',
-  'clients',
-  'value_bytes',
-  'reads',
-  'lease_reads',
-  'key_skew',
-] as const;
-
 /** A quantity that a setting determines. Two axes of a sweep must not determine the same quantity. */
 type Decides = 'timeoutMin' | 'timeoutMax' | SettingId;
 
@@ -114,6 +104,8 @@ export interface Description {
   readonly read: (experiment: Experiment) => string;
   /** Formats the value for display, with its unit: "150–300 ms". Different values may produce the same text. */
   readonly valueInWords: (experiment: Experiment) => string;
+  /** The setting's column in every CSV file of results, or null if other columns hold its value. */
+  readonly column: { readonly name: string; readonly of: (experiment: Experiment) => CsvValue } | null;
 }
 
 /** A setting whose value can be written as a short string in a flag, a form field or a sweep axis. */
@@ -123,8 +115,6 @@ export interface Setting extends Description {
   readonly flag?: FlagForm;
   /** Limits and step of the setting's numeric form field. Undefined if there is none, or the form defines its own. */
   readonly field?: NumberField;
-  /** The setting's column in trials.csv and cells.csv. Undefined if it has none, or it is defined elsewhere. */
-  readonly rowColumn?: { readonly name: string; readonly of: (experiment: Experiment) => CsvValue };
   /** The unit of the values, or null if they have none. */
   readonly unit: string | null;
   /** Description of the valid values for help and error messages, such as "on or off". */
@@ -162,15 +152,18 @@ interface Definition<T>
     ValueForm<T>,
     Pick<Setting, 'label' | 'about' | 'path' | 'example' | 'flag' | 'field'>,
     Partial<Pick<Setting, Optional | 'decides' | 'given'>> {
-  /** Name of the setting's CSV column (`Setting.rowColumn`). Allowed only if the value needs no formatting. */
-  readonly column?: T extends CsvValue ? (typeof COLUMN_ORDER)[number] : never;
+  /** Name of the setting's CSV column, or null for none. Defaults to the id in snake case. */
+  readonly column?: string | null;
+  /** Returns the CSV field. Defaults to a number or a boolean as it is, and otherwise to the canonical text. */
+  readonly inCsv?: (experiment: Experiment) => CsvValue;
   readonly of: (experiment: Experiment) => T;
   readonly apply: (value: T, experiment: Experiment) => Experiment;
 }
 
 export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
   const { label, unit, allowed, format, shown = format, order, of, apply } = definition;
-  const { flag, field, column } = definition;
+  const { flag, field, column = columnOf(id) } = definition;
+  const { inCsv = (experiment: Experiment) => csvValueOf(of(experiment), format) } = definition;
   const { inWords = (value: T) => withUnit(shown(value), unit) } = definition;
   const parse = (text: string): T => {
     const value = definition.parse(text.trim());
@@ -190,9 +183,7 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
     ...described(definition),
     ...(flag && { flag }),
     ...(field && { field }),
-    ...(column !== undefined && {
-      rowColumn: { name: column, of: of as (experiment: Experiment) => CsvValue },
-    }),
+    column: column === null ? null : { name: column, of: inCsv },
     unit,
     allowed,
     example: definition.example,
@@ -208,6 +199,12 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
     shown: (text) => shown(parse(text)),
     apply: (text, experiment) => apply(parse(text), experiment),
   };
+}
+
+/** An optional value that is absent gives an empty field, and a measured delay its count and median. */
+function csvValueOf<T>(value: T, format: (value: T) => string): CsvValue {
+  if (typeof value === 'number' || typeof value === 'boolean') return value;
+  return isRecord(value) && value['is'] === null ? null : withDelayLabels(format(value));
 }
 
 function described({

@@ -1,5 +1,6 @@
 import { rangeInWords } from '../basics/format';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../basics/ids';
+import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { NodeTimeout } from '../cluster/settings';
 import type { Conditions } from '../experiment/conditions';
 import { crashOf, type Experiment } from '../experiment/experiment';
@@ -113,6 +114,7 @@ export const TRIAL_SETTINGS = {
     label: 'Per-node timeouts',
     about: 'Nodes whose timeout range differs from the cluster’s.',
     path: 'conditions.nodeTimeouts',
+    inCsv: ({ conditions }) => nodeTimeoutWords(conditions.nodeTimeouts).join(' ') || null,
     speaksForItself: true,
     example: 'none,1:100-120,1:100-120+2:100-120',
     ...orWord('none', NODE_TIMEOUTS),
@@ -123,6 +125,7 @@ export const TRIAL_SETTINGS = {
     label: 'Leader',
     about: 'The leader at the start of each trial; elected keeps the leader from the previous trial.',
     path: 'conditions.leader',
+    column: 'initial_leader',
     flag: { group: 'Trial', takes: '<node>' },
     speaksForItself: true,
     example: 'elected,1,2,3',
@@ -136,6 +139,7 @@ export const TRIAL_SETTINGS = {
       label: 'Down',
       about: 'Nodes that are already down and stay down. A number counts from A and skips the leader.',
       path: 'conditions.down',
+      inCsv: ({ conditions }) => conditions.down.map(nodeLetter).join('+') || null,
       flag: { group: 'Cluster', takes: '<n>' },
       speaksForItself: true,
       given: true,
@@ -159,6 +163,8 @@ export const TRIAL_SETTINGS = {
       about:
         'kill: SIGKILL, and a new process recovers from the log. pause: the process stalls until the trial is over.',
       path: 'crash',
+      column: 'crash_mode',
+      inCsv: crashOf,
       flag: { group: 'Trial', takes: '<kind>' },
       listed: 'always',
       given: true,
@@ -174,6 +180,8 @@ export const TRIAL_SETTINGS = {
     label: 'Outage',
     about: 'Duration of the partition or pause.',
     path: 'outageMs',
+    column: 'outage_ms',
+    inCsv: ({ outageMs }) => outageMs,
     flag: { group: 'Trial', takes: '<ms>' },
     listed: 'always',
     given: true,
@@ -187,6 +195,8 @@ export const TRIAL_SETTINGS = {
     label: 'Observation',
     about: 'How long each trial is observed.',
     path: 'observeMs',
+    column: 'observe_ms',
+    inCsv: ({ observeMs }) => observeMs,
     flag: { group: 'Trial', takes: '<ms>' },
     listed: 'always',
     given: true,
@@ -201,6 +211,7 @@ export const TRIAL_SETTINGS = {
     about:
       'A trial is stopped at this limit and counts as longer than all others. The first election must fit in it.',
     path: 'trialCapMs',
+    column: 'trial_cap_ms',
     flag: { group: 'Trial', takes: '<ms>' },
     listed: 'inFull',
     given: true,

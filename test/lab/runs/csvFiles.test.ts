@@ -8,6 +8,7 @@ import { crashModeSchema, engineSchema } from '../../../src/shared/experiment/fi
 import { splitVoteOf, TRIAL_COLUMNS } from '../../../src/shared/results/trialColumns';
 import type { TermRecord, TrialRecord } from '../../../src/shared/results/trialRecord';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
+import { SETTING_COLUMNS } from '../../../src/shared/settings/columns';
 import { CAPPED, trialWith } from '../trial/trials';
 import { formatTrials } from './recordsCsv';
 import { csvRows } from '../../../src/shared/basics/csv';
@@ -50,13 +51,18 @@ describe('trials.csv', () => {
         'spurious_asymmetric_link,term_inflation,leader_deposed,client_downtime_ms,acknowledged_commands,' +
         'commit_p50_ms,commit_p99_ms,commit_ms_counts,started_over,host,skipped_faults,' +
         'system,durability,client_load_per_second,arrivals,clients,value_bytes,reads,lease_reads,key_skew,' +
-        'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms,split_vote,raft_lab_version,sweep_id\r\n',
+        'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms,split_vote,raft_lab_version,sweep_id,' +
+        'places,persist,writes_per_second,stall,stalls_per_day,node_timeouts,faults,down,initial_leader,' +
+        'candidate_timeout,timer_noise,timer_quantum_ms,timer_phase,clock_drift_ppm,own_latency,reaction,' +
+        'loss_bursts,extra_entries,synchronised_heartbeat,crash_offset,observe_ms,stretch\r\n',
     );
   });
 
   it('has each of its columns in docs/files.md', async () => {
     const docs = await readFile('docs/files.md', 'utf8');
-    const missing = TRIAL_COLUMNS.filter(({ name }) => !docs.includes(`\`${name}\``));
+    const missing = [...TRIAL_COLUMNS, ...SETTING_COLUMNS].filter(
+      ({ name }) => !docs.includes(`\`${name}\``),
+    );
     expect(missing.map(({ name }) => name)).toEqual([]);
   });
 

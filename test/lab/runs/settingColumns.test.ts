@@ -13,6 +13,7 @@ import { quotedRows } from '../../../src/lab/runs/csvLines';
 import { exportRun } from '../../../src/lab/runs/exportRun';
 import { runInfo } from '../../../src/lab/runs/library';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
+import { TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { CellFolder } from '../../../src/lab/sweep/cellFolder';
 import { experimentFileOf } from '../../../src/lab/runs/runFiles';
@@ -143,7 +144,8 @@ describe('export and import', () => {
 
   it('write large settings once', async () => {
     const [, , second = ''] = (await csvOf(LARGE)).split('\n');
-    expect(second.length).toBeLessThan(400);
+    expect(second).toContain(',empirical(n=500 median=');
+    expect(second.length).toBeLessThan(TRIALS_HEADER.length / 2);
   });
 
   it.each([
@@ -168,9 +170,28 @@ describe('export and import', () => {
     expect([experiment, unknownSettings]).toEqual([ETCD, []]);
   });
 
-  it('mark non-default conditions as unknown if the first row is missing', async () => {
+  it('mark faults other than nodes that are down as unknown if the first row is missing', async () => {
     const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(FAULTY)));
-    expect([experiment.cluster, unknownSettings]).toEqual([FAULTY.cluster, ['conditions', 'environment']]);
+    expect([experiment.cluster, experiment.conditions.down]).toEqual([FAULTY.cluster, [3]]);
+    expect(unknownSettings).toEqual(['conditions.slowDisks', 'conditions.links', 'conditions.timeline']);
+  });
+
+  it('take the disk, the stalls and the ranges per node from their columns if the first row is missing', async () => {
+    const stated = experimentWith({
+      environment: {
+        persist: { kind: 'lognormal', medianMs: 4, sigma: 0.87 },
+        stall: { kind: 'fixed', ms: 400 },
+        writesPerSecond: 300,
+      },
+      conditions: { nodeTimeouts: [1, 2].map((node) => ({ node, range: { minMs: 100, maxMs: 120 } })) },
+    });
+    const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(stated)));
+    expect([experiment, unknownSettings]).toEqual([stated, []]);
+  });
+
+  it('mark the environment and the conditions of 0.9.0 as unknown if the first row is missing', async () => {
+    const { unknownSettings } = await imported(firstColumns(withoutFirstRow(await csvOf(FAULTY)), 70));
+    expect(unknownSettings).toEqual(['conditions', 'environment']);
   });
 
   it('do not turn unknown settings into defaults', async () => {
@@ -185,7 +206,7 @@ describe('export and import', () => {
     [/,etcd,/g, ',nats,', 'it has "etcd" where column system has "nats"'],
     [/,1900,100,/g, ',1900,50,', 'it has 100 where column heartbeat_ms has 50'],
     [/,etcd,/, ',nats,', 'Line 3, column system: it differs from line 2'],
-    [/""cluster.*/, '",,0,1,', 'Line 2, column experiment: this is not valid JSON'],
+    [/""cluster.*}"/, '"', 'Line 2, column experiment: this is not valid JSON'],
   ])('refuse a file with %s changed to %s', async (pattern, replacement, message) => {
     await expect(imported((await csvOf(ETCD)).replace(pattern, replacement))).rejects.toThrow(message);
   });
@@ -211,30 +232,36 @@ it('a run imported by an earlier version has an unknown system', async () => {
   expect((await runInfo(folder, runId)).unknownSettings).toContain('system');
 });
 
-describe.each([50, 51, 66, 68])('a stored trials.csv of an earlier version, with %i columns,', (columns) => {
-  it('is exported with its settings, and is not modified', async () => {
-    const runId = await record(ETCD);
-    const path = join(folder, runId, 'trials.csv');
-    const current = await readFile(path, 'utf8');
-    await writeFile(path, firstColumns(current, columns));
-    expect(await exported(runId)).toBe(current);
-    expect(await readFile(path, 'utf8')).toBe(firstColumns(current, columns));
-  });
+describe.each([50, 51, 66, 68, 70])(
+  'a stored trials.csv of an earlier version, with %i columns,',
+  (columns) => {
+    it('is exported with its settings, and is not modified', async () => {
+      const runId = await record(ETCD);
+      const path = join(folder, runId, 'trials.csv');
+      const current = await readFile(path, 'utf8');
+      await writeFile(path, firstColumns(current, columns));
+      expect(await exported(runId)).toBe(current);
+      expect(await readFile(path, 'utf8')).toBe(firstColumns(current, columns));
+    });
 
-  it.each([0, 2])('is resumed after %i trials and half a row', async (done) => {
-    const experiment = experimentWith({ engine: 'simulation', trials: 4 });
-    const file = experimentFileOf('cell-0000', new Date(), experiment, '1');
-    const trials = [...simulateTrials({ experiment })];
-    await new CellFolder(folder, file, new HeldFiles()).append(trials);
-    const path = join(folder, file.runId, 'trials.csv');
-    const whole = await readFile(path, 'utf8');
-    await writeFile(path, firstColumns(csvRows(quotedRows(whole).slice(0, done + 2)), columns).slice(0, -20));
-    const resumed = new CellFolder(folder, file, new HeldFiles());
-    expect(await resumed.recover(expect.unreachable)).toHaveLength(done);
-    await resumed.append(trials.slice(done));
-    expect(await readFile(path, 'utf8')).toBe(whole);
-  });
-});
+    it.each([0, 2])('is resumed after %i trials and half a row', async (done) => {
+      const experiment = experimentWith({ engine: 'simulation', trials: 4 });
+      const file = experimentFileOf('cell-0000', new Date(), experiment, '1');
+      const trials = [...simulateTrials({ experiment })];
+      await new CellFolder(folder, file, new HeldFiles()).append(trials);
+      const path = join(folder, file.runId, 'trials.csv');
+      const whole = await readFile(path, 'utf8');
+      await writeFile(
+        path,
+        firstColumns(csvRows(quotedRows(whole).slice(0, done + 2)), columns).slice(0, -20),
+      );
+      const resumed = new CellFolder(folder, file, new HeldFiles());
+      expect(await resumed.recover(expect.unreachable)).toHaveLength(done);
+      await resumed.append(trials.slice(done));
+      expect(await readFile(path, 'utf8')).toBe(whole);
+    });
+  },
+);
 
 describe('an experiment that is too long for a cell of Excel', () => {
   const samplesMs = Array.from({ length: 2000 }, (_, i) => Math.sqrt(i));
@@ -289,7 +316,13 @@ describe('a file without its first row', () => {
   it('keeps its sites if only the latency within them was measured', async () => {
     const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(LARGE)));
     expect(experiment.cluster.places).toEqual(LARGE.cluster.places);
-    expect(unknownSettings).toEqual(['cluster.latency', 'conditions', 'environment']);
+    expect(unknownSettings).toEqual([
+      'cluster.latency',
+      'environment.persist',
+      'conditions.slowDisks',
+      'conditions.links',
+      'conditions.timeline',
+    ]);
   });
 
   it('is not compared with a prediction for its placeholders', async () => {

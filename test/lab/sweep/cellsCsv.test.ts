@@ -50,7 +50,7 @@ it('cells.csv keeps a stable column order, with axis columns after the settings'
   );
 });
 
-it('cells.csv ends with the system and other settings, and keeps axis values as written', () => {
+it('cells.csv has the system and other settings, and keeps axis values as written', () => {
   const experiment = experimentSchema.parse({
     system: 'etcd',
     cluster: { ...usualSettings('etcd'), reads: 0.5 },
@@ -59,5 +59,5 @@ it('cells.csv ends with the system and other settings, and keeps axis values as 
     [{ parameter: 'reads', values: ['50%'] }],
     [{ ...cell('leader-crash'), values: ['50%'], experiment }],
   );
-  expect(csv).toMatch(/,50%,.*,etcd,fsync,even,0,0,false,0,30000,default,,kill,,,,1\.2\.3,widths,\r\n$/);
+  expect(csv).toMatch(/,50%,.*,etcd,fsync,even,0,0,false,0,30000,default,,kill,,,,1\.2\.3,widths,,0,,,,/);
 });

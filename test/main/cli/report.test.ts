@@ -184,7 +184,7 @@ describe('raft-lab report --csv ranges', () => {
   it('says that a range is unstable, after the released columns', async () => {
     const rare = await run('rare', 2, { cluster: { ...DEFAULT_SETTINGS, heartbeatMs: 200 } });
     const { rows } = await table(rare, await run('wide', 2, WIDE));
-    expect(Object.keys(rows[0]!).slice(-3)).toEqual(['persist', 'raft_lab_version', 'unstable']);
+    expect(Object.keys(rows[0]!).join()).toContain(',wins,persist,raft_lab_version,unstable,engine,');
     expect(rows).toMatchObject([
       { best_measured: 'false', unstable: 'true' },
       { best_measured: 'true', unstable: 'false' },

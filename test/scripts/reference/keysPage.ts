@@ -17,6 +17,10 @@ const DEFAULTS = {
 };
 /** Keys that neither a setting nor a flag describes. */
 const MEANINGS = {
+  flush:
+    'Whether fast mode really flushes with durability `fsync`. Defaults to true if the file gives a durability, and otherwise each write is charged its write time.',
+  assumesWrite:
+    'Written by Raft Lab: true if `environment.persist` is the assumed write time, and false if it is a stated 0.',
   stretch:
     'How many times [slower the clocks run](measuring.md#slowed-clocks) in fast mode. By default (`auto`), Raft Lab chooses.',
   'cluster.electionTimeoutMinMs': 'Minimum election timeout. `electionTimeout: 150-300` sets both bounds.',
