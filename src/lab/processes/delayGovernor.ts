@@ -97,10 +97,12 @@ export class DelayGovernor implements Governor {
     const { clusters, mostNodes, leastAbsorbedMs, leastHeartbeatMs } = QUICK_START;
     const startsQuickly =
       absorbedMs >= leastAbsorbedMs &&
-      experiments.every(
-        ({ cluster: { durability, nodes, heartbeatMs } }) =>
-          durability !== 'fsync' && nodes <= mostNodes && heartbeatMs >= leastHeartbeatMs,
-      );
+      experiments
+        .map(settingsOf)
+        .every(
+          ({ durability, nodes, heartbeatMs }) =>
+            durability !== 'fsync' && nodes <= mostNodes && heartbeatMs >= leastHeartbeatMs,
+        );
     // A cluster that runs k times slower needs a k-th of the processor.
     const stretch = experiments.length / experiments.reduce((sum, one) => sum + 1 / stretchOf(one).factor, 0);
     const first = startsQuickly ? clusters : Math.min(FIRST_CLUSTERS, FIRST_NODES / largest);
