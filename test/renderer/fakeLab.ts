@@ -16,6 +16,7 @@ import type { RunAgreement } from '../../src/shared/predict/agreement';
 import { asExperimentFields } from '../../src/shared/experiment/liveSettings';
 import { ownConditionsOf } from '../../src/shared/experiment/ownConditions';
 import { experimentSchema, type Experiment } from '../../src/shared/experiment/experiment';
+import { comparedLabels, titleOfComparison } from '../../src/shared/results/runs/title';
 import type { RunSummary, TrialStatistics } from '../../src/shared/results/runStatistics';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../../src/shared/cluster/settings';
@@ -27,7 +28,6 @@ import { countsOf, type RunSafety, type SafetyReport } from '../../src/shared/sa
 import type { TraceFile, TraceView } from '../../src/shared/safety/traceView';
 import { wilson } from '../../src/shared/basics/proportion';
 import { RateLine } from '../../src/lab/trial/rateLine';
-import { comparedLabels } from '../../src/shared/results/runs/comparedLabels';
 import { spreadOf } from '../../src/shared/results/spread';
 import type { Comparison, ComparisonRequest } from '../../src/shared/results/runs/comparison';
 import { seededRandom } from '../../src/node/random';
@@ -55,6 +55,7 @@ import { memoryStorage } from '../service/memoryStorage';
 import { advise, adviseTradeOff } from '../../src/tools/advisor/advise';
 import { clusterSizeIn } from '../../src/tools/advisor/configuration/clusterSize';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
+import { nameResults } from '../../src/shared/results/naming';
 import { fakeAdvice, fakeRecommendation, fakeTradeOff } from './fakeAdvice';
 import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
@@ -666,6 +667,8 @@ export class FakeLab implements LabApi {
     });
     const nothing = { value: null, low: null, high: null };
     return Promise.resolve({
+      title: titleOfComparison(infos),
+      shared: nameResults(infos).shared,
       baseline: request.baseline,
       ranges: null,
       differs: false,

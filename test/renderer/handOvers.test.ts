@@ -74,7 +74,7 @@ describe('Try it live', () => {
     });
     await tryLive(() => ({ ...FIRST_ENVIRONMENT, checkQuorum: false }));
     expect(text()).toMatch(
-      /3 ms, p99 15 ms is the Advisor’s assumption.*The ranges per node are removed.*The client load is off.*Lease reads are off/,
+      /3 ms \(p99 15\) is the Advisor’s assumption.*The ranges per node are removed.*The client load is off.*Lease reads are off/,
     );
   });
 });

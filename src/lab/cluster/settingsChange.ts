@@ -3,7 +3,7 @@ import { percentTick, rangeInWords, threeDigits } from '../../shared/basics/form
 import { isSameLoad, loadInFull, loadShape } from '../../shared/cluster/load';
 import { nodeTimeoutsInShort } from '../../shared/cluster/nodeTimeouts';
 import { TUNABLE, type ClusterSettings, type TunableKey } from '../../shared/cluster/settings';
-import { delayInShort, delayInWords, delayWithP99 } from '../../shared/delays/delayWords';
+import { delayInShort, delayInWords } from '../../shared/delays/delayWords';
 
 /** A description of a change: a sentence for the event log and a short marker for charts. */
 export interface Change {
@@ -39,7 +39,7 @@ const TUNABLES: Readonly<Record<TunableKey, Tunable>> = {
   heartbeatMs: { name: 'heartbeat', inWords: ({ heartbeatMs }) => `${heartbeatMs} ms` },
   latency: { name: 'latency', inWords: ({ latency }) => delayInWords(latency) },
   places: SITES,
-  persist: { name: 'disk write', inWords: ({ persist }) => (persist ? delayWithP99(persist) : 'not stated') },
+  persist: { name: 'disk write', inWords: ({ persist }) => (persist ? delayInShort(persist) : 'not stated') },
   stalls: { name: 'predicted stalls', inWords: stallsInWords },
   writesPerSecond: {
     name: 'predicted write rate',

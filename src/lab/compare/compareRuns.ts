@@ -1,5 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
 import { ecdf } from '../../shared/basics/histogram';
+import { nameResults } from '../../shared/results/naming';
 import {
   COMPARED_QUANTILES,
   damageInWords,
@@ -8,9 +9,9 @@ import {
   type Comparison,
   type ComparisonRequest,
 } from '../../shared/results/runs/comparison';
-import { comparedLabels } from '../../shared/results/runs/comparedLabels';
 import { differingSettings } from '../../shared/results/runs/differingSettings';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
+import { comparedLabels, titleOfComparison } from '../../shared/results/runs/title';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { whereMeasured } from '../../shared/pools/result';
 import { distinctRuns } from '../runs/copiedRuns';
@@ -59,6 +60,8 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
   const others = loaded.filter((run) => run !== base);
   const { tests, differences } = base ? runDifferences(others, base) : { tests: 0, differences: [] };
   return {
+    title: titleOfComparison(infos),
+    shared: nameResults(infos).shared,
     baseline,
     ranges:
       base && !infos.some(hasUnknownSettings)

@@ -20,8 +20,10 @@ import {
   type JudgedRange,
   type RangesVerdict,
 } from '../../shared/predict/measuredRanges';
+import { METHOD_PATHS, nameResults } from '../../shared/results/naming';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
+import { SETTINGS } from '../../shared/settings/settings';
 import { whyUnused } from '../../shared/settings/unused';
 import { competingCells, preferredCells } from '../../shared/sweep/preferredCells';
 import { forecastOf, risksIn, sampleForEachOf } from '../predict/forecast';
@@ -68,6 +70,12 @@ export async function rangesCsv(
   requireOneTable(results);
   const pools = await pooled(results);
   const size = sampleForEachOf(pools.length);
+  // A row's own label and detail have its range, its heartbeat and its method.
+  const { labels } = nameResults(pools, [
+    SETTINGS.electionTimeout.path,
+    SETTINGS.heartbeat.path,
+    ...METHOD_PATHS,
+  ]);
   const groups = pools
     .filter((pool) => pools.find((other) => competes(pool, other)) === pool)
     .map((first) => {
@@ -77,6 +85,7 @@ export async function rangesCsv(
       const chosen = verdict && recommendedRange(verdict, results);
       return rangeRows(rivals).map(({ measured, ...row }) => ({
         ...row,
+        label: [row.label, ...(measured ? (labels[pools.indexOf(measured)] ?? []) : [])].join(', '),
         measured,
         standing: standingIn(verdict, row.id),
         isRecommended: row.id === chosen?.id,

@@ -1,4 +1,5 @@
 import { cached } from '../../shared/basics/cache';
+import { groupBy } from '../../shared/basics/groupBy';
 import { canonical } from '../../shared/basics/same';
 import { searchedText, searchFor } from '../../shared/basics/search';
 import { SerialQueue } from '../../shared/basics/serialQueue';
@@ -9,14 +10,17 @@ import { stretchOf } from '../../shared/experiment/stretching';
 import { methodOf, taskOf } from '../../shared/pools/method';
 import { hasTrials, isMeasuredRun } from '../../shared/pools/result';
 import { beyondSetup, clusterKey, setupKey, setupOf } from '../../shared/pools/setup';
+import { nameResults } from '../../shared/results/naming';
 import {
+  LISTED_PATHS,
   MOST_RUNS_PER_ROW,
   type ClusterRun,
   type ClusterRunsRequest,
+  type ListedRun,
   type RunListing,
   type RunSearch,
 } from '../../shared/results/runs/listing';
-import type { RunHead, RunInfo } from '../../shared/results/runs/run';
+import { hasUnknownSettings, type RunHead, type RunInfo } from '../../shared/results/runs/run';
 import { textsOfRun } from '../../shared/results/runs/search';
 import { figuresOf, needsFigures, sortedRuns } from '../../shared/results/runs/sorting';
 
@@ -44,6 +48,7 @@ export class RunCatalog {
   readonly #figuresOf = perRun(async ({ runId }) => figuresOf(await this.source.infoOf(runId)));
   readonly #clusterOf = perSettings((experiment) => clusterKey(setupOf(experiment)));
   readonly #rowOf = perSettings(rowKey);
+  readonly #names = new WeakMap<readonly RunHead[], ListNames>();
 
   constructor(private readonly source: RunSource) {}
 
@@ -58,6 +63,7 @@ export class RunCatalog {
     const heads = await this.#heads;
     return {
       runIds: heads.map(({ runId }) => runId),
+      shared: this.#namesOf(heads).shared,
       tags: tagsOf(heads),
       pinned: heads.flatMap(({ pinned, runId, name }) => (pinned ? { runId, name } : [])),
       clusters: [...new Set(await this.source.map(heads.filter(isMeasuredRun), this.#clusterOf))],
@@ -73,9 +79,10 @@ export class RunCatalog {
     return sortedRuns(found.flat(), order).map(({ runId }) => runId);
   }
 
-  async describe(runIds: readonly string[]): Promise<RunInfo[]> {
+  async describe(runIds: readonly string[]): Promise<ListedRun[]> {
+    const { labels } = this.#namesOf(await this.#heads);
     const infos = await this.source.map(runIds, (runId) => this.source.infoOf(runId));
-    return infos.filter((info) => info !== null);
+    return infos.flatMap((info) => (info === null ? [] : { ...info, label: labels.get(info.runId) ?? '' }));
   }
 
   async ofCluster({ cluster, selectedId }: ClusterRunsRequest): Promise<ClusterRun[]> {
@@ -96,6 +103,33 @@ export class RunCatalog {
       runs.map((run, at) => (at === 0 ? { ...run, olderRuns } : run)),
     );
   }
+
+  #namesOf(heads: readonly RunHead[]): ListNames {
+    return cached(this.#names, heads, () => listNames(heads));
+  }
+}
+
+interface ListNames {
+  readonly shared: readonly string[];
+  /** The label of each run, by its id. */
+  readonly labels: ReadonlyMap<string, string>;
+}
+
+/** Names the oldest run of each set of settings, so that a new run renumbers no variant, and gives the others its label. */
+function listNames(heads: readonly RunHead[]): ListNames {
+  const alike = [
+    ...groupBy(heads.toReversed(), (head) =>
+      hasUnknownSettings(head) ? head : head.experiment.cluster,
+    ).values(),
+  ];
+  const { shared, labels } = nameResults(
+    alike.flatMap(([first]) => first ?? []),
+    LISTED_PATHS,
+  );
+  const byRun = alike.flatMap((runs, at) =>
+    runs.map(({ runId }) => [runId, labels[at]?.join(', ') ?? ''] as const),
+  );
+  return { shared, labels: new Map(byRun) };
 }
 
 /** Equal for experiments whose runs `poolsOf` would put into one row, as far as the settings alone tell. */

@@ -25,12 +25,13 @@ export interface ExperimentCopy {
 
 /**
  * Serialises an experiment, with its measured delays thinned if it would not fit a cell. A field that thinning cannot
- * shorten enough stays longer than a cell. Omits the name, which an import takes from the file name, and a simulation's
- * thread count, which must not change the output.
+ * shorten enough stays longer than a cell. Omits a simulation's thread count, which must not change the output.
+ *
+ * @param name the name that the user gave the run, if any
  */
-export function experimentField({ experiment, thinned }: ExperimentCopy): string {
+export function experimentField({ experiment, thinned }: ExperimentCopy, name?: string): string {
   const concurrency = experiment.engine === 'simulation' ? undefined : experiment.concurrency;
-  const copy = { ...experiment, name: undefined, concurrency };
+  const copy = { ...experiment, name, concurrency };
   const whole = asAsciiJson({ ...copy, thinned });
   if (whole.length <= CELL_LIMIT) return whole;
   const delays = whole.match(/"(?:samplesMs|buckets)":/g)?.length ?? 1;

@@ -73,6 +73,17 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
   return { ...copy, experiment: { ...copy.experiment, name, trials: requested }, unknownSettings: [] };
 }
 
+/** Returns the experiment in the `experiment` field of a trials CSV, or null if that is missing or invalid. */
+export function storedExperiment(fields: SettingFields): Experiment | null {
+  try {
+    const copy = experimentInField(parseLimitedJson(joinedParts(fields) ?? '', 'column experiment'));
+    return 'problem' in copy ? null : copy.experiment;
+  } catch {
+    // `experimentOfTrials` reports the cause, with its line.
+    return null;
+  }
+}
+
 /** Describes the first column whose value differs from the experiment, or returns null if all match. */
 function contradictionOf({ experiment, thinned }: ExperimentCopy, file: TrialsFile): string | null {
   const { fields } = file;

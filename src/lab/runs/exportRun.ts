@@ -16,7 +16,7 @@ import { MIME_TYPES, outgoingFile, textFile, type OutgoingFile, type Pieces } fr
 import { poolDistinct } from './pool';
 import { readLines, readTrialRows } from './readTrials';
 import { runAsJson } from './runJson';
-import { followingFields, rowSettings } from './settingColumns';
+import { firstNameOf, followingFields, rowSettings, type RunSettings } from './settingColumns';
 import { storedRows } from './storedRows';
 import { TERMS_HEADER } from './termsCsv';
 import { TRIALS_HEADER } from './trialsCsv';
@@ -93,11 +93,12 @@ const trialsOf = ({ folder }: OpenRun): string => join(folder, RUN_FILES.trials)
 
 /** Streams the rows that count for a run. If some are left out, the first of the others gets the run's experiment. */
 async function* fullRows(run: CountedRun): Pieces {
+  const settings = await withGivenName(run);
   if (run.repeated.size === 0) {
-    yield* upgradedRows(trialsOf(run), run.file);
+    yield* upgradedRows(trialsOf(run), settings);
     return;
   }
-  const writer = new TrialWriter(rowSettings(run.file));
+  const writer = new TrialWriter(rowSettings(settings));
   for await (const rows of readTrialRows(trialsOf(run)))
     yield writer.encodeRows(rows.filter(({ trial }) => !run.repeated.has(trial.trial)));
 }
@@ -106,11 +107,18 @@ async function nameOf(runs: readonly OpenRun[]): Promise<string> {
   // A run that has lost its settings holds the defaults, which must not name its file.
   const lost = runs.find(({ settings }) => settings === 'lost');
   if (lost !== undefined) return lost.runId;
-  const named = runs.map(async ({ folder, file: { experiment } }) => {
-    const { name = experiment.name } = await readAbout(folder);
-    return { ...experiment, name };
+  const named = runs.map(async (run) => {
+    const { experiment, unknownSettings } = run.file;
+    const { givenName = experiment.kind } = await withGivenName(run);
+    return { experiment: { ...experiment, name: givenName }, unknownSettings };
   });
   return runsInName(await Promise.all(named));
+}
+
+/** Returns a run's settings with the name that the user gave it last, if any. */
+async function withGivenName({ folder, file }: OpenRun): Promise<RunSettings> {
+  const { name = firstNameOf(file) } = await readAbout(folder);
+  return { ...file, givenName: name };
 }
 
 const EXPORTED_TERMS_HEADER = `${TERMS_HEADER.trimEnd()}${followingFields(SETTING_COLUMNS.map(({ name }) => name))}\r\n`;

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { runsInName } from '../../shared/results/exportName';
 import { readPieces } from '../basics/inputFile';
 import { decoderFor } from '../../shared/basics/decodeText';
 import { plainLine } from '../../shared/basics/plainLine';
@@ -6,7 +7,7 @@ import { nameSchema } from '../../shared/results/labels';
 import type { ImportRequest } from '../../shared/results/runs/run';
 import { writeAbout } from './about';
 import { keepDigest } from './digestFile';
-import { experimentOfTrials } from './experimentOfTrials';
+import { experimentOfTrials, storedExperiment } from './experimentOfTrials';
 import { appendTo, nameIn, RUN_FILES } from './folder';
 import { importedRows, type TextPieces } from './importedRows';
 import { formatJson } from './jsonFile';
@@ -79,7 +80,7 @@ async function importFrom(
     const all = await stageRuns(staging.folder, importedRows(source.pieces), signal);
     const isSingle = all.length === 1;
     for (const [at, staged] of all.entries()) {
-      const name = isSingle ? fileName : originalName(staged.rows);
+      const name = nameOf(staged.rows, isSingle ? fileName : null);
       const number = String(at + 1).padStart(String(all.length).length, '0');
       const run = await beginUnfinished(runsFolder, startedAt, isSingle ? name : `${number} ${name}`);
       runs.push(run);
@@ -143,6 +144,19 @@ async function* textOf(path: string): AsyncGenerator<string> {
     decoder ??= decoderFor(bytes);
     yield decoder.decode(bytes, { stream: true });
   }
+}
+
+/**
+ * Returns the name that the user gave a run, or else gave its file. A proposed file name only repeats the settings.
+ * @param fileName null if the file has several runs
+ */
+function nameOf(rows: RowsOfRun, fileName: string | null): string {
+  const experiment = storedExperiment(rows.fields);
+  if (experiment !== null && experiment.name !== experiment.kind) return asName(experiment.name);
+  if (fileName === null) return originalName(rows);
+  return experiment !== null && fileName === asName(runsInName([{ experiment }]))
+    ? experiment.kind
+    : fileName;
 }
 
 /** Names a run after the ids in its rows: `narrow`, or `widths cell-0003`. */

@@ -71,14 +71,22 @@ export const WITHOUT_SETTINGS: RowSettings = { first: [], later: [], end: [] };
 export type RunSettings = Pick<
   ExperimentFile,
   'experiment' | 'versions' | 'unknownSettings' | 'thinned' | 'sweepId'
->;
+> & {
+  /** The name that the user gave the run. Defaults to `firstNameOf`. */
+  readonly givenName?: string | undefined;
+};
+
+/** Returns the name with which the user began a run, if any. The name of a sweep's cell is generated. */
+export function firstNameOf({ experiment: { name, kind }, sweepId }: RunSettings): string | undefined {
+  return name === kind || sweepId !== undefined ? undefined : name;
+}
 
 /** Returns a run's setting columns for trials.csv. Unknown settings become empty fields. */
 export function rowSettings(run: RunSettings, version = measuringVersion(run)): RowSettings {
-  const { versions, unknownSettings = [], sweepId = null } = run;
+  const { versions, unknownSettings = [], sweepId = null, givenName = firstNameOf(run) } = run;
   const inner = [...settingFields(REPEATED_COLUMNS, run), versions.system ?? null];
   return {
-    first: [...inner, unknownSettings.length === 0 ? experimentField(run) : null],
+    first: [...inner, unknownSettings.length === 0 ? experimentField(run, givenName) : null],
     later: [...inner, null],
     end: [version, sweepId, ...settingFields(APPENDED_COLUMNS, run)],
   };

@@ -2,7 +2,13 @@ import { encodedField, withSafeDecimals } from '../../shared/basics/csv';
 import { SPLIT_VOTE_COLUMN, splitVoteOf, TRIAL_COLUMNS } from '../../shared/results/trialColumns';
 import { endOfLineAt, quotedRows } from './csvLines';
 import { readLines } from './readTrials';
-import { followingFields, rowSettings, type RowSettings, type RunSettings } from './settingColumns';
+import {
+  firstNameOf,
+  followingFields,
+  rowSettings,
+  type RowSettings,
+  type RunSettings,
+} from './settingColumns';
 import { SETTINGS_FROM_COLUMN, TrialReader, TRIALS_COLUMN_NAMES, TRIALS_HEADER } from './trialsCsv';
 import { TrialWriter } from './trialWriter';
 import { writeWhole } from './wholeFile';
@@ -39,14 +45,28 @@ export async function upgradeTrialsFile(path: string, run: RunSettings): Promise
 }
 
 function upgradeFrom(header: string, run: RunSettings): Upgrade {
-  if (header === TRIALS_HEADER) return (rows) => rows;
   const settings = rowSettings(run);
+  const { givenName = firstNameOf(run) } = run;
+  if (header === TRIALS_HEADER) return givenName === firstNameOf(run) ? (rows) => rows : renaming(settings);
   const reader = new TrialReader();
   reader.read(header);
   const names = header.trimEnd().split(',');
   if (lacksOnlyLastColumns(names)) return appending(reader, names.length, settings);
   const writer = new TrialWriter(settings);
   return (rows) => writer.encodeRows(reader.readRows(rows));
+}
+
+/** Replaces the experiment, which has the name, in the first row of a renamed run. Other rows stay as they are. */
+function renaming({ first }: RowSettings): Upgrade {
+  let experiment = String(first.at(-1) ?? '');
+  return (rows) => {
+    if (experiment === '' || rows === '') return rows;
+    const end = endOfLineAt(rows, 0);
+    const row = rows.slice(0, end).trimEnd();
+    const renamed = row.includes('"{') ? `${withExperiment(row, experiment)}\r\n${rows.slice(end)}` : rows;
+    experiment = '';
+    return renamed;
+  };
 }
 
 /** Whether rows with these columns can be completed by appending fields, without encoding them again. */

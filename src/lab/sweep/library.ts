@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { inRoom } from '../../shared/basics/characters';
+import { LONGEST_NAME } from '../../shared/results/labels';
 import type { RunData } from '../../shared/results/runs/run';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -188,7 +190,8 @@ export async function exportSweep(
       return outgoingFile(`${sweepId}-cells.csv`, MIME_TYPES.csv, allCells(sweepsFolder, sweepId, file));
     case 'trials': {
       const folder = join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
-      return outgoingFile(`${sweepId}-trials.csv`, MIME_TYPES.csv, allTrials(folder, file));
+      const { name = file.name } = await readAbout(sweepFolderOf(sweepsFolder, sweepId));
+      return outgoingFile(`${sweepId}-trials.csv`, MIME_TYPES.csv, allTrials(folder, { ...file, name }));
     }
     case 'sweep':
       return textFile(`${sweepId}.json`, MIME_TYPES.json, formatJson(definitionOf(sweep)));
@@ -208,11 +211,13 @@ async function allCells(sweepsFolder: string, sweepId: string, file: SweepFile):
 }
 
 /** Prepares the trials of all cells as one CSV file. Their run ids match those in cells.csv. */
-function allTrials(cellsFolder: string, { sweep, sweepId, versions }: SweepFile): Promise<Prepared> {
+function allTrials(cellsFolder: string, { name, sweep, sweepId, versions }: SweepFile): Promise<Prepared> {
   const sources = planCells(sweep).flatMap(({ cell, experiment }) => {
     const path = join(cellsFolder, cellRunId(cell), RUN_FILES.trials);
+    const runId = cellRunId(cell);
+    const givenName = `${inRoom(name, LONGEST_NAME - runId.length - 1)} ${runId}`;
     return existsSync(path)
-      ? { path, read: () => upgradedRows(path, { experiment, sweepId, versions }) }
+      ? { path, read: () => upgradedRows(path, { experiment, sweepId, versions, givenName }) }
       : [];
   });
   return storedRows(TRIALS_HEADER, sources);

@@ -1,5 +1,5 @@
 import { caveatsInWords } from '../../shared/predict/caveatWords';
-import { inSentence } from '../../shared/settings/describe';
+import { inSentence } from '../../shared/settings/setting';
 import { cellInWords, experimentOfCell } from '../../shared/sweep/grid';
 import { preferredCells } from '../../shared/sweep/preferredCells';
 import type { SweepData } from '../../shared/sweep/sweepData';

@@ -1,3 +1,4 @@
+import { delayInShort } from '../delays/delayWords';
 import { asRun } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
@@ -7,7 +8,6 @@ import { SETTINGS } from '../settings/settings';
 import { cellExperiments, experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
 import { addedDelayInWords, addedDelayOf, narrowRangesWarning } from '../predict/addedDelay';
-import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
 
 /** This file builds remarks on a result of a run or a sweep, chiefly on how its nodes were hosted and the machine's effect. */
@@ -21,7 +21,7 @@ function fastRemark(experiment: Experiment, varied: readonly string[] = []): str
   if (cluster.durability === 'fsync')
     return `${FAST} Writes were flushed to a disk that all clusters shared.`;
   if (!varied.includes('persist') && isNone(environment.persist)) return `${FAST} Writes were not flushed.`;
-  const charged = varied.includes('persist') ? 'its cell’s write time' : delayInWords(environment.persist);
+  const charged = varied.includes('persist') ? 'its cell’s write time' : delayInShort(environment.persist);
   return `${FAST} Writes were not flushed, and each was charged ${charged}.`;
 }
 

@@ -4,9 +4,10 @@ import {
   clusterRunsSchema,
   runSearchSchema,
   type ClusterRun,
+  type ListedRun,
   type RunListing,
 } from '../results/runs/listing';
-import { runIdSchema, type RunInfo } from '../results/runs/run';
+import { runIdSchema } from '../results/runs/run';
 import type { DeletedResult, Deletion, TrashContents } from '../results/trash';
 import { sweepIdSchema } from '../sweep/sweepData';
 import { call } from './call';
@@ -21,7 +22,7 @@ export const STORAGE_CALLS = {
   /** Returns the ids of the matching runs, in order. */
   findRuns: call(runSearchSchema).answers<readonly string[]>(),
   /** Skips runs that no longer exist. */
-  describeRuns: call(z.array(runIdSchema).readonly()).answers<readonly RunInfo[]>(),
+  describeRuns: call(z.array(runIdSchema).readonly()).answers<readonly ListedRun[]>(),
   /** Returns the runs that Live can show for a cluster, with any timeouts and faults. */
   runsOfCluster: call(clusterRunsSchema).answers<readonly ClusterRun[]>(),
 

@@ -2,7 +2,7 @@ import { plural } from '../basics/format';
 import { nodeLetter, type NodeId } from '../basics/ids';
 import { conditionsInWords } from '../cluster/linkConditions';
 import { partitionInWords, partitionOf, type Partition } from '../cluster/partition';
-import { delayInWords } from '../delays/delayWords';
+import { delayInShort } from '../delays/delayWords';
 import type { OwnConditions } from './ownConditions';
 
 /** Maximum number of links with equal conditions to list by name. More are shown as a count. */
@@ -10,7 +10,7 @@ const MOST_NAMED_LINKS = 3;
 
 export function slowDisksInWords(slowDisks: OwnConditions['slowDisks']): string {
   return slowDisks
-    .map(({ node, delay }) => `${nodeLetter(node)} writes in ${delayInWords(delay)}`)
+    .map(({ node, delay }) => `${nodeLetter(node)} writes in ${delayInShort(delay)}`)
     .join(', ');
 }
 

@@ -4,8 +4,13 @@ import { plainLine } from '../basics/plainLine';
 /** User-supplied text, sanitised to one printable line. */
 const plainText = z.string().transform(plainLine);
 
+export const LONGEST_NAME = 80;
+
 export const nameSchema = plainText.pipe(
-  z.string().min(1, 'a name must not be empty').max(80, 'a name must have at most 80 characters'),
+  z
+    .string()
+    .min(1, 'a name must not be empty')
+    .max(LONGEST_NAME, `a name must have at most ${LONGEST_NAME} characters`),
 );
 const tagSchema = plainText
   .transform((tag) => tag.toLowerCase())

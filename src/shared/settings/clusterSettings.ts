@@ -1,5 +1,6 @@
+import { plural, rangeInWords } from '../basics/format';
 import { MAX_NODES } from '../basics/ids';
-import { durabilitySchema, MAX_TIMEOUT_MS, type CommonSettings } from '../cluster/settings';
+import { durabilitySchema, MAX_TIMEOUT_MS, usualHeartbeatMs, type CommonSettings } from '../cluster/settings';
 import { NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
 import {
@@ -13,6 +14,7 @@ import {
 import { medianOf } from '../delays/delayTail';
 import { durabilityOf, isWriteAssumed, statedWrite, withFlush } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
+import { usualSettings } from '../systems/measured';
 import { setting, type ExperimentFrame, type NumberField } from './setting';
 import {
   choices,
@@ -96,6 +98,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Nodes',
     about: 'Number of servers in the cluster, all voters.',
     path: 'cluster.nodes',
+    phrase: ({ cluster }) => plural(cluster.nodes, 'node'),
     flag: { group: 'Cluster', takes: '<n>' },
     listed: 'always',
     example: '3..9/2',
@@ -107,6 +110,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Election timeout',
     about: 'A follower picks each timeout uniformly at random from this range.',
     path: 'cluster.electionTimeoutMaxMs',
+    phrase: ({ cluster }) => rangeInWords(cluster),
     column: null,
     flag: { group: 'Cluster', takes: '<min-max>' },
     listed: 'always',
@@ -169,6 +173,12 @@ export const CLUSTER_SETTINGS = {
     label: 'Heartbeat',
     about: 'Interval between the leader’s heartbeats.',
     path: 'cluster.heartbeatMs',
+    phrase: ({ cluster }) => `heartbeat ${Number(cluster.heartbeatMs.toFixed(2))} ms`,
+    isUsual: ({ system, cluster }) =>
+      cluster.heartbeatMs ===
+      (system === undefined
+        ? usualHeartbeatMs(cluster.electionTimeoutMinMs)
+        : usualSettings(system).heartbeatMs),
     column: 'heartbeat_ms',
     inCsv: ({ cluster }) => cluster.heartbeatMs,
     flag: { group: 'Cluster', takes: '<ms>' },
@@ -201,6 +211,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Sites',
     about: 'The site of each node. The one-way delay between two sites is half their round trip.',
     path: 'cluster.places',
+    phrase: ({ cluster: { places } }) => (places ? placesInWords(places) : 'one site'),
     inCsv: ({ cluster: { places } }) => (places ? placesLabel(places) : null),
     flag: { group: 'Network', takes: '<sites>' },
     given: true,
@@ -252,6 +263,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Client load',
     about: 'Rate of client commands sent to the leader. Each resets the followers’ timers, like a heartbeat.',
     path: 'cluster.clientLoadPerSecond',
+    phrase: ({ cluster }) => `load ${cluster.clientLoadPerSecond}/s`,
     flag: { group: 'Load', takes: '<n>' },
     column: 'client_load_per_second',
     listed: 'inFull',
@@ -277,6 +289,7 @@ export const CLUSTER_SETTINGS = {
     about:
       'Number of closed-loop clients. Each sends its next command as soon as the previous one is answered.',
     path: 'cluster.clients',
+    phrase: ({ cluster }) => plural(cluster.clients ?? 0, 'client'),
     flag: { group: 'Load', takes: '<n>' },
     given: true,
     example: '1,8,64,500',
@@ -342,6 +355,8 @@ export const CLUSTER_SETTINGS = {
     about:
       'Where data is stored before a node replies: on disk (fsync), in the page cache (os), or only in memory.',
     path: 'cluster.durability',
+    phrase: ({ cluster }) => `durability ${cluster.durability}`,
+    isUsual: ({ cluster }) => cluster.durability === 'fsync',
     flag: { group: 'Disk and timing', takes: '<kind>' },
     listed: 'inFull',
     example: durabilitySchema.options.join(','),

@@ -1,9 +1,11 @@
 import { serverIds } from '../basics/ids';
 import { plural } from '../basics/format';
+import { durabilityOf } from '../experiment/chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { linksInWords, slowDisksInWords } from '../experiment/faultWords';
-import type { Description } from './setting';
+import { unusualStretchInWords } from '../experiment/stretching';
+import { inSentence, type Description } from './setting';
 import { SYSTEMS } from '../systems';
 import { SETTING_IDS, SETTINGS } from './settings';
 import { plainLine } from '../basics/plainLine';
@@ -11,7 +13,12 @@ import { plainLine } from '../basics/plainLine';
 const DEFAULTS = experimentSchema.parse({});
 
 const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [], column: null } as const;
-const always = { ...inFile, listed: 'always', speaksForItself: false } as const;
+const always = { ...inFile, listed: 'always' } as const;
+
+const systemName = ({ system }: Experiment): string =>
+  system === undefined ? 'Raft Lab' : SYSTEMS[system].name;
+const scheduleInWords = ({ conditions }: Experiment): string =>
+  `${plural(conditions.timeline.length, 'fault')} at fixed times`;
 
 /** Descriptions of the fields that a sweep cannot vary, and of `down`, whose place here fixes its place in CSV labels. */
 const OTHERS: readonly Description[] = [
@@ -21,30 +28,31 @@ const OTHERS: readonly Description[] = [
     about: 'The system measured instead of the built-in nodes.',
     path: 'system',
     column: { name: 'system', of: ({ system }) => system ?? 'raft-lab' },
-    speaksForItself: true,
     isDefault: ({ system }) => system === undefined,
     read: ({ system }) => system ?? '',
-    valueInWords: ({ system }) => (system === undefined ? 'Raft Lab' : SYSTEMS[system].name),
+    valueInWords: systemName,
+    phrase: systemName,
   },
   {
     ...inFile,
     label: 'Per-node disks',
     about: 'Nodes with slower durable writes than the others.',
     path: 'conditions.slowDisks',
-    speaksForItself: true,
     isDefault: ({ conditions }) => conditions.slowDisks.length === 0,
     read: ({ conditions }) => inAnyOrder(conditions.slowDisks),
     valueInWords: ({ conditions }) => slowDisksInWords(conditions.slowDisks),
+    phrase: ({ conditions }) => slowDisksInWords(conditions.slowDisks) || 'equal disks',
   },
   {
     ...inFile,
     label: 'Per-link conditions',
     about: 'Links whose conditions differ from the rest, in every trial.',
     path: 'conditions.links',
-    speaksForItself: true,
     isDefault: ({ conditions }) => conditions.links.length === 0,
     read: ({ conditions }) => inAnyOrder(conditions.links),
     valueInWords: ({ conditions, cluster }) => linksInWords(conditions.links, serverIds(cluster.nodes)),
+    phrase: ({ conditions, cluster }) =>
+      linksInWords(conditions.links, serverIds(cluster.nodes)) || 'equal links',
   },
   SETTINGS.down,
   {
@@ -52,10 +60,10 @@ const OTHERS: readonly Description[] = [
     label: 'Fault schedule',
     about: 'Faults at fixed times in each trial, listed in the experiment file.',
     path: 'conditions.timeline',
-    speaksForItself: true,
     isDefault: ({ conditions }) => conditions.timeline.length === 0,
     read: ({ conditions }) => JSON.stringify(conditions.timeline),
-    valueInWords: ({ conditions }) => `${plural(conditions.timeline.length, 'fault')} at fixed times`,
+    valueInWords: scheduleInWords,
+    phrase: scheduleInWords,
   },
   {
     ...always,
@@ -66,6 +74,7 @@ const OTHERS: readonly Description[] = [
     isDefault: ({ engine }) => engine === DEFAULTS.engine,
     read: ({ engine }) => engine,
     valueInWords: ({ engine }) => (engine === 'simulation' ? 'virtual time' : 'real processes'),
+    phrase: ({ engine }) => (engine === 'simulation' ? 'simulated' : 'real nodes'),
   },
   {
     ...inFile,
@@ -73,11 +82,16 @@ const OTHERS: readonly Description[] = [
     about:
       'Many clusters share one process per node. A crash drops the node’s instance, and a new one recovers from the log.',
     path: 'fast',
-    speaksForItself: false,
     belongsTo: ({ engine, kind }) => engine === 'processes' && kind === 'leader-crash',
     isDefault: ({ fast }) => fast !== true,
     read: ({ fast }) => String(fast === true),
     valueInWords: ({ fast }) => (fast === true ? 'on' : 'off'),
+    phrase: (experiment) =>
+      experiment.fast !== true
+        ? 'a process per node'
+        : durabilityOf(experiment) === 'fsync'
+          ? 'fast with flushes'
+          : 'fast',
   },
   {
     ...inFile,
@@ -85,12 +99,13 @@ const OTHERS: readonly Description[] = [
     about: 'Fast mode slows the clocks if the latency is low, so that the machine’s own delays count less.',
     path: 'stretch',
     column: { name: 'stretch', of: ({ stretch = 1 }) => stretch },
-    speaksForItself: false,
     belongsTo: ({ engine, kind }) => engine === 'processes' && kind === 'leader-crash',
     isDefault: ({ stretch = 1 }) => stretch === 1,
     read: ({ stretch = 1 }) => String(stretch),
     valueInWords: ({ stretch = 1 }) =>
       stretch === 1 ? 'full speed' : stretch === 'auto' ? 'slowed as needed' : `${stretch} × slower`,
+    phrase: (experiment) => unusualStretchInWords(experiment) ?? 'usual clocks',
+    isUsual: (experiment) => unusualStretchInWords(experiment) === null,
   },
   {
     ...always,
@@ -100,6 +115,7 @@ const OTHERS: readonly Description[] = [
     isDefault: ({ seed }) => seed === DEFAULTS.seed,
     read: ({ seed }) => String(seed),
     valueInWords: ({ seed }) => String(seed),
+    phrase: ({ seed }) => `seed ${seed}`,
   },
 ];
 
@@ -164,11 +180,6 @@ export function labelAt(path: string): string | null {
   return ALL_SETTINGS.find((setting) => setting.path === path)?.label ?? null;
 }
 
-/** Lowercases a label for use mid-sentence: `Election timeout` → `election timeout`. `PreVote` is unchanged. */
-export function inSentence(label: string): string {
-  return /^[A-Z][a-z]+[A-Z]/.test(label) ? label : `${label.charAt(0).toLowerCase()}${label.slice(1)}`;
-}
-
 /**
  * Returns a short phrase for each environment setting and condition that differs from its default.
  * @param omitted paths of the settings to leave out
@@ -177,9 +188,7 @@ export function nonDefaults(experiment: Experiment, omitted: readonly string[] =
   return ALL_SETTINGS.filter(
     ({ path, isDefault }) =>
       /^(environment|conditions)\./.test(path) && !isDefault(experiment) && !isAtAny(path, omitted),
-  ).map(({ label, speaksForItself, valueInWords }) =>
-    speaksForItself ? valueInWords(experiment) : `${inSentence(label)} ${valueInWords(experiment)}`,
-  );
+  ).map(({ phrase }) => phrase(experiment));
 }
 
 /** Returns a short phrase for each condition that differs from its default, in a cluster of `nodes` nodes. */

@@ -1,6 +1,9 @@
+import { threeDigits } from '../basics/format';
 import { lossBurstsSchema, type LossBursts } from '../cluster/lossBursts';
 import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cluster/machineSettings';
-import { distributionLabel } from '../delays/distribution';
+import { delayInShort } from '../delays/delayWords';
+import { distributionLabel, isNone } from '../delays/distribution';
+import { isWriteAssumed, statedWrite } from '../experiment/chargedWrites';
 import { environmentSchema, type Environment, type StatedEnvironment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
@@ -61,12 +64,27 @@ const TIMER_PHASES: ValueForm<Environment['timerPhase']> = {
   order: (phase) => (phase === 'shared' ? -2 : phase === 'own' ? -1 : phase),
 };
 
+function diskInWords(experiment: Experiment): string {
+  const { persist } = experiment.environment;
+  const isOwn = isNone(persist) && !simulated(experiment) && statedWrite(experiment) === null;
+  return isOwn
+    ? 'this machine’s disk'
+    : `disk ${delayInShort(persist)}${isWriteAssumed(experiment) ? ' (assumed)' : ''}`;
+}
+
+/** Whether a write takes what it takes without `--persist`: no time in a simulation, and a flush or its stand-in elsewhere. */
+function isUsualDisk(experiment: Experiment): boolean {
+  return simulated(experiment) ? isNone(experiment.environment.persist) : statedWrite(experiment) === null;
+}
+
 export const ENVIRONMENT_SETTINGS = {
   persist: setting('persist', {
     label: 'Durable write',
     about:
       'Duration of a durable write, which precedes each vote request and reply. On real nodes this is a minimum: a slow disk takes longer.',
     path: 'environment.persist',
+    phrase: diskInWords,
+    isUsual: isUsualDisk,
     flag: { group: 'Disk and timing', takes: 'delay' },
     given: true,
     example: '0..10/2',
@@ -79,6 +97,8 @@ export const ENVIRONMENT_SETTINGS = {
     about:
       'Log syncs per second on each server, by which the timeouts are judged. Defaults to the rate of the load.',
     path: 'environment.writesPerSecond',
+    phrase: ({ environment: { writesPerSecond: rate } }) =>
+      rate === undefined ? 'assumed write rate' : `${threeDigits(rate)} writes/s`,
     column: 'writes_per_second',
     flag: { group: 'Disk and timing', takes: '<n>' },
     given: true,
@@ -91,6 +111,8 @@ export const ENVIRONMENT_SETTINGS = {
     label: 'Stall duration',
     about: 'Duration of the pauses of a whole node that the leader must survive. No node is made to stall.',
     path: 'environment.stall',
+    phrase: ({ environment: { stall } }) =>
+      stall === undefined ? 'assumed stalls' : `stalls of ${delayInShort(stall)}`,
     inCsv: ({ environment: { stall } }) => (stall === undefined ? null : distributionLabel(stall)),
     flag: { group: 'Disk and timing', takes: 'delay' },
     given: true,
@@ -103,6 +125,8 @@ export const ENVIRONMENT_SETTINGS = {
     label: 'Stalls per node',
     about: 'Stalls per day on each node.',
     path: 'environment.stallsPerDay',
+    phrase: ({ environment: { stallsPerDay = ASSUMED_STALLS.perDay } }) =>
+      `${threeDigits(stallsPerDay)} stalls/day`,
     inCsv: ({ environment }) => environment.stallsPerDay ?? null,
     flag: { group: 'Disk and timing', takes: '<n>' },
     given: true,

@@ -95,8 +95,6 @@ export interface Description {
    * `unlessDefault`: in short and full lists if it is not the default. `never`: another setting covers it.
    */
   readonly listed: 'always' | 'inFull' | 'unlessDefault' | 'never';
-  /** Whether the formatted value is clear without a label, as in "B→C cut". */
-  readonly speaksForItself: boolean;
   /** Whether the setting applies to experiments of this engine and kind. */
   readonly belongsTo: (frame: ExperimentFrame) => boolean;
   readonly isDefault: (experiment: Experiment) => boolean;
@@ -104,6 +102,10 @@ export interface Description {
   readonly read: (experiment: Experiment) => string;
   /** Formats the value for display, with its unit: "150–300 ms". Different values may produce the same text. */
   readonly valueInWords: (experiment: Experiment) => string;
+  /** Formats the setting with its value as a part of a result's name: "5 nodes", "loss 5%", "no PreVote". */
+  readonly phrase: (experiment: Experiment) => string;
+  /** Whether a name can omit the setting. Defaults to having the value of a default cluster of the same system. */
+  readonly isUsual?: (experiment: Experiment) => boolean;
   /** The setting's column in every CSV file of results, or null if other columns hold its value. */
   readonly column: { readonly name: string; readonly of: (experiment: Experiment) => CsvValue } | null;
 }
@@ -145,13 +147,13 @@ export interface Setting extends Description {
 
 const DEFAULTS = experimentSchema.parse({});
 
-type Optional = 'listed' | 'speaksForItself' | 'belongsTo';
+type Optional = 'listed' | 'belongsTo';
 
 interface Definition<T>
   extends
     ValueForm<T>,
     Pick<Setting, 'label' | 'about' | 'path' | 'example' | 'flag' | 'field'>,
-    Partial<Pick<Setting, Optional | 'decides' | 'given'>> {
+    Partial<Pick<Setting, Optional | 'decides' | 'given' | 'phrase' | 'isUsual'>> {
   /** Name of the setting's CSV column, or null for none. Defaults to the id in snake case. */
   readonly column?: string | null;
   /** Returns the CSV field. Defaults to a number or a boolean as it is, and otherwise to the canonical text. */
@@ -165,6 +167,8 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
   const { flag, field, column = columnOf(id) } = definition;
   const { inCsv = (experiment: Experiment) => csvValueOf(of(experiment), format) } = definition;
   const { inWords = (value: T) => withUnit(shown(value), unit) } = definition;
+  const { inShort = inWords, isUsual } = definition;
+  const { phrase = (experiment: Experiment) => labelled(label, inShort(of(experiment))) } = definition;
   const parse = (text: string): T => {
     const value = definition.parse(text.trim());
     if (value !== null) return value;
@@ -192,6 +196,8 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
     options: definition.options ?? null,
     isDefault: (experiment) => read(experiment) === read(DEFAULTS),
     valueInWords: (experiment) => inWords(of(experiment)),
+    phrase,
+    ...(isUsual && { isUsual }),
     read,
     canonical: (text) => format(parse(text)),
     accepts,
@@ -199,6 +205,16 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
     shown: (text) => shown(parse(text)),
     apply: (text, experiment) => apply(parse(text), experiment),
   };
+}
+
+/** Lowercases a label for use mid-sentence: `Election timeout` → `election timeout`. `PreVote` is unchanged. */
+export function inSentence(label: string): string {
+  return /^[A-Z][a-z]+[A-Z]/.test(label) ? label : `${label.charAt(0).toLowerCase()}${label.slice(1)}`;
+}
+
+function labelled(label: string, value: string): string {
+  if (value === 'on') return inSentence(label);
+  return value === 'off' || value === 'none' ? `no ${inSentence(label)}` : `${inSentence(label)} ${value}`;
 }
 
 /** An optional value that is absent gives an empty field, and a measured delay its count and median. */
@@ -212,8 +228,7 @@ function described({
   about,
   path,
   listed = 'unlessDefault',
-  speaksForItself = false,
   belongsTo = () => true,
 }: Pick<Description, 'label' | 'about' | 'path'> & Partial<Pick<Description, Optional>>) {
-  return { label, about, path, listed, speaksForItself, belongsTo };
+  return { label, about, path, listed, belongsTo };
 }

@@ -4,10 +4,16 @@ import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { NodeTimeout } from '../cluster/settings';
 import type { Conditions } from '../experiment/conditions';
 import { crashOf, type Experiment } from '../experiment/experiment';
-import { crashModeSchema, DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS } from '../experiment/fields';
+import {
+  crashModeSchema,
+  DEFAULT_OBSERVE_MS,
+  DEFAULT_OUTAGE_MS,
+  DEFAULT_TRIAL_CAP_MS,
+} from '../experiment/fields';
 import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../experiment/experimentKinds';
 import { downInWords } from '../experiment/faultWords';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
+import { defaultCapMs } from '../experiment/trialCap';
 import { setting } from './setting';
 import {
   choices,
@@ -34,9 +40,13 @@ const NODE_TIMEOUTS: ValueForm<readonly NodeTimeout[]> = {
     return own.every((each) => each !== null) ? own : null;
   },
   format: (own) => own.map(({ node, range }) => `${node}:${TIMEOUT_RANGES.format(range)}`).join('+'),
-  inWords: (own) => own.map(({ node, range }) => `${nodeLetter(node)} ${rangeInWords(range)}`).join(', '),
+  inWords: rangesInWords,
   order: (own) => own.reduce((sum, { range }) => sum + TIMEOUT_RANGES.order(range), 0),
 };
+
+function rangesInWords(own: readonly NodeTimeout[]): string {
+  return own.map(({ node, range }) => `${nodeLetter(node)} ${rangeInWords(range)}`).join(', ');
+}
 
 function nodeTimeout(text: string): NodeTimeout | null {
   const [name = '', written = '', ...rest] = text.split(/[:=]/).map((part) => part.trim());
@@ -85,6 +95,7 @@ export const TRIAL_SETTINGS = {
     label: 'Kind',
     about: 'What happens in each trial.',
     path: 'kind',
+    phrase: ({ kind }) => KIND_WORDS[kind].title,
     flag: { group: 'Trial', takes: '<kind>' },
     listed: 'always',
     given: true,
@@ -114,8 +125,9 @@ export const TRIAL_SETTINGS = {
     label: 'Per-node timeouts',
     about: 'Nodes whose timeout range differs from the cluster’s.',
     path: 'conditions.nodeTimeouts',
+    phrase: ({ conditions: { nodeTimeouts } }) =>
+      nodeTimeouts.length === 0 ? 'one range for all nodes' : rangesInWords(nodeTimeouts),
     inCsv: ({ conditions }) => nodeTimeoutWords(conditions.nodeTimeouts).join(' ') || null,
-    speaksForItself: true,
     example: 'none,1:100-120,1:100-120+2:100-120',
     ...orWord('none', NODE_TIMEOUTS),
     of: ({ conditions: { nodeTimeouts } }) => ({ is: nodeTimeouts.length === 0 ? null : nodeTimeouts }),
@@ -125,9 +137,9 @@ export const TRIAL_SETTINGS = {
     label: 'Leader',
     about: 'The leader at the start of each trial; elected keeps the leader from the previous trial.',
     path: 'conditions.leader',
+    phrase: ({ conditions: { leader } }) => `${leader === undefined ? 'any node' : nodeLetter(leader)} leads`,
     column: 'initial_leader',
     flag: { group: 'Trial', takes: '<node>' },
-    speaksForItself: true,
     example: 'elected,1,2,3',
     ...orWord('elected', LEADERS),
     belongsTo: ({ kind }) => kind !== 'cold-start',
@@ -139,9 +151,9 @@ export const TRIAL_SETTINGS = {
       label: 'Down',
       about: 'Nodes that are already down and stay down. A number counts from A and skips the leader.',
       path: 'conditions.down',
+      phrase: ({ conditions }) => downInWords(conditions.down),
       inCsv: ({ conditions }) => conditions.down.map(nodeLetter).join('+') || null,
       flag: { group: 'Cluster', takes: '<n>' },
-      speaksForItself: true,
       given: true,
       example: '0,1',
       ...DOWN,
@@ -163,6 +175,7 @@ export const TRIAL_SETTINGS = {
       about:
         'kill: SIGKILL, and a new process recovers from the log. pause: the process stalls until the trial is over.',
       path: 'crash',
+      phrase: ({ crash }) => (crash === 'pause' ? 'leader paused' : 'leader killed'),
       column: 'crash_mode',
       inCsv: crashOf,
       flag: { group: 'Trial', takes: '<kind>' },
@@ -211,6 +224,7 @@ export const TRIAL_SETTINGS = {
     about:
       'A trial is stopped at this limit and counts as longer than all others. The first election must fit in it.',
     path: 'trialCapMs',
+    isUsual: (experiment) => [DEFAULT_TRIAL_CAP_MS, defaultCapMs(experiment)].includes(experiment.trialCapMs),
     column: 'trial_cap_ms',
     flag: { group: 'Trial', takes: '<ms>' },
     listed: 'inFull',

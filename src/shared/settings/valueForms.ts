@@ -2,7 +2,7 @@ import { inSeries } from '../basics/format';
 import { plainNumber, durationMs, rangeMs, shareIn } from '../basics/quantity';
 import { MAX_TIMEOUT_MS, type TimeoutRange } from '../cluster/settings';
 import { medianOf } from '../delays/delayTail';
-import { delayInWords } from '../delays/delayWords';
+import { delayInDetail, delayInShort } from '../delays/delayWords';
 import { formatDistribution, parseDistribution, type Distribution } from '../delays/distribution';
 
 export interface ValueForm<T> {
@@ -19,13 +19,16 @@ export interface ValueForm<T> {
   readonly shown?: (value: T) => string;
   /** Formats a value for use in a sentence. Defaults to `shown` followed by the unit. */
   readonly inWords?: (value: T) => string;
+  /** Formats a value for the name of a result. Defaults to `inWords`. */
+  readonly inShort?: (value: T) => string;
   /** Returns a value's ascending sort key for the axes of a sweep map. */
   readonly order: (value: T) => number;
 }
 
-/** Appends a unit to a value: `15 ms`, `20/s`. Percentages and words such as "none" are returned unchanged. */
+/** Appends a unit to a value: `15 ms`, `20/s`, `4 ms (p99 30)`. Percentages and words such as "none" are returned unchanged. */
 export function withUnit(value: string, unit: string | null): string {
   if (unit === null || /%$|^[a-z]+$/.test(value)) return value;
+  if (value.includes(' (')) return value.replace(' (', ` ${unit} (`);
   return unit.startsWith('/') ? `${value}${unit}` : `${value} ${unit}`;
 }
 
@@ -90,7 +93,9 @@ export const DELAYS: ValueForm<Distribution> = {
   allowed: 'a delay such as 15, uniform:30:40 or lognormal:5:0.5',
   parse: parseDistribution,
   format: formatDistribution,
-  inWords: delayInWords,
+  shown: (delay) => (delay.kind === 'fixed' ? String(delay.ms) : delayInShort(delay).replaceAll(' ms', '')),
+  inWords: delayInDetail,
+  inShort: delayInShort,
   order: medianOf,
 };
 

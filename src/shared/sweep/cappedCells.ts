@@ -1,5 +1,5 @@
 import { count, plural } from '../basics/format';
-import { inSentence } from '../settings/describe';
+import { inSentence } from '../settings/setting';
 import { axisLook, cellSettings } from './readings';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';

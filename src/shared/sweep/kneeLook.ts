@@ -1,7 +1,7 @@
 import type { RunSummary } from '../results/runStatistics';
+import { inSentence } from '../settings/setting';
 import type { SweepCell } from './sweepData';
 import { kneesOf, type KneeCriterion } from './knee';
-import { inSentence } from '../settings/describe';
 import { SETTINGS } from '../settings/settings';
 import type { SweepAxis } from './axis';
 import type { Arrangement } from './arrangement';

@@ -1,5 +1,5 @@
 import { inSeries } from '../basics/format';
-import { inSentence } from '../settings/describe';
+import { inSentence } from '../settings/setting';
 import { SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from './axis';

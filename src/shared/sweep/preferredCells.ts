@@ -10,7 +10,7 @@ import {
 import { timeoutsOf, type Timeouts } from '../predict/advice';
 import { whyAllUnstable } from '../predict/stability';
 import { isNarrow, isWorthChanging, SAME_P99, WORSE_P99 } from '../results/rangeRule';
-import { inSentence } from '../settings/describe';
+import { inSentence } from '../settings/setting';
 import type { SettingId } from '../settings/settings';
 import { cellExperiments } from './grid';
 import { linesAlong, linesInWords } from './lines';

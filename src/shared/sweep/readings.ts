@@ -44,7 +44,8 @@ export interface CellReading {
 
 export function axisLook({ parameter, values }: Pick<SweepAxis, 'parameter' | 'values'>): AxisLook {
   const { label, unit, shown } = SETTINGS[parameter];
-  const written = values.map(shown).map(withDelayLabels);
+  const rounded = values.map(shown);
+  const written = (new Set(rounded).size === values.length ? rounded : values).map(withDelayLabels);
   return { label, unit: written.some((value) => value.endsWith('%')) ? null : unit, values: written };
 }
 

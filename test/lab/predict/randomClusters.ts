@@ -7,6 +7,8 @@ import { typedName } from '../../../src/terminal/commandLine/words';
 export const EXCLUDED = {
   system: 'the Raft core does not follow another system’s rules',
   stall: 'the simulated core never stalls; spuriousModel.test.ts covers stalls',
+  stallsPerDay: 'the simulated core never stalls',
+  writeRate: 'the simulated core writes only for its load, which is drawn',
   clients: 'the simulation has no closed-loop clients',
   valueSize: 'the simulation sends only empty writes',
   reads: 'the simulation sends only empty writes',

@@ -76,7 +76,9 @@ describe('a replay that differs from the recorded trial', () => {
     const environment = { persist: { kind: 'uniform', minMs: 2, maxMs: 9 }, extraEntries: [2, 1] };
     const original = await run(simulated({ environment, trials: 5 }));
     expect((await traced(await imported(original), 3)).facts).toEqual((await traced(original, 3)).facts);
-    const runId = await imported(original, (csv) => csv.replace(/"\{.*\}"/, ''));
+    const runId = await imported(original, (csv) =>
+      csv.replace(/"\{.*\}"/, '').replace(',persist,', ',other,'),
+    );
     await expect(traced(runId, 3)).rejects.toThrow(
       'Trial 3 cannot be replayed: its run was imported from a CSV, which does not have all settings. Its results are still valid.',
     );

@@ -153,7 +153,7 @@ describe('who wins', () => {
     const csv = join(out, 'ranges.csv');
     await raftLab('report', preferred.runFolder, '--csv', 'ranges', '--out', csv);
     expect(await readFile(csv, 'utf8')).toMatch(
-      /,node_timeouts,wins,persist,raft_lab_version,unstable\r?\n.*,A=150-200,A=1 B=0\.\d+ /,
+      /,node_timeouts,wins,persist,raft_lab_version,unstable,.*\r?\n.*,A=150-200,A=1 B=0\.\d+ /,
     );
   });
 

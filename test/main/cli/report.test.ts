@@ -209,10 +209,10 @@ describe('raft-lab report --csv ranges', () => {
     );
     const { rows, err } = await table(JSON.parse(out).folder);
     expect(rows.map((row) => [row['latency'], row['label'], row['cell'], row['best_measured']])).toEqual([
-      ['10', '150-160 ms', '0', 'false'],
-      ['10', '150-300 ms', '2', 'true'],
-      ['15', '150-160 ms', '1', 'false'],
-      ['15', '150-300 ms', '3', 'true'],
+      ['10', '150-160 ms, latency 10 ms', '0', 'false'],
+      ['10', '150-300 ms, latency 10 ms', '2', 'true'],
+      ['15', '150-160 ms, latency 15 ms', '1', 'false'],
+      ['15', '150-300 ms, latency 15 ms', '3', 'true'],
     ]);
     expect(err).toMatch(/^The rows form 2 groups that differ in more than their timeouts\./);
   });

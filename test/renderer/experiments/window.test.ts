@@ -86,7 +86,7 @@ describe('the Experiments screen', () => {
     await expect.poll(text).toContain('Each cell keeps the loss');
     await click(button('Start sweep'));
     await pass(1000);
-    labelled(/empirical/).focus();
+    labelled(/^Latency 1 ms \(p99 2\)/).focus();
     await settle();
     expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(/Loss\s*5\.0%/);
   });

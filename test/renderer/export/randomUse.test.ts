@@ -66,7 +66,9 @@ function expectOwnFiles({ tables }: Model, { lab }: Real): void {
   for (const [at, { cluster, rows, isPredicted }] of tables.entries()) {
     const { fileName, text } = lab.exports.files[at]!;
     const ranges = new Set(rows.map(({ maxMs }) => `150-${maxMs}-ms`));
-    expect(fileName).toBe(`ranges-${cluster.nodes}-nodes-${[...ranges].join('-vs-')}.csv`);
+    const own = [...ranges].join('-vs-');
+    const leading = ranges.size > 1 ? `${own}-${cluster.nodes}-nodes` : `${cluster.nodes}-nodes-${own}`;
+    expect(fileName).toBe(`ranges-${leading}-latency-${cluster.latency.ms}-ms-load-2-s-fast.csv`);
     expect(parse(text!, { columns: true, cast: true }), 'the rows of the file').toMatchObject(
       rows.map(({ maxMs, runs }) => {
         const mark = markOf({ ...cluster, electionTimeoutMaxMs: maxMs });

@@ -50,14 +50,15 @@ it('an election has the same split votes in its label and in the CSV of manual e
   for (const fact of section.facts) manual.fact(fact);
   const { columns, rows } = manualTable(manual.list);
   expect(outage.splitVotes).toBe(1);
-  expect(columns.slice(-5)).toEqual([
+  const from = columns.indexOf('node_timeouts');
+  expect(columns.slice(from, from + 5)).toEqual([
     'node_timeouts',
     'raft_lab_version',
     'split_terms',
     'split_vote',
     'persist',
   ]);
-  expect(rows[0]!.slice(-3)).toEqual([1, 1, '0']);
+  expect(rows[0]!.slice(from + 2, from + 5)).toEqual([1, 1, '0']);
 });
 
 it('the old leader’s return does not lengthen the downtime', () => {

@@ -240,10 +240,10 @@ describe('the menu of a node', () => {
     const samplesMs = Array.from({ length: 100 }, (_, i) => i);
     await lab.act({ type: 'slowDisk', node: follower, delay: { kind: 'empirical', samplesMs } });
     const slow = nodeMenu(snapshot(), follower, null).find((item) => item.title === 'Slow disk…');
-    expect(slow?.hint).toBe('100 samples with median 49 ms');
+    expect(slow?.hint).toBe('100 samples with median 49 ms (p99 98)');
     const node = snapshot().nodes.find(({ id }) => id === follower)!;
     expect(describeNode(node, snapshot(), false)).toContain(
-      'slow disk, 100 samples with median 49 ms per write',
+      'slow disk, 100 samples with median 49 ms (p99 98) per write',
     );
     await lab.act({ type: 'slowDisk', node: follower, delay: null });
   });

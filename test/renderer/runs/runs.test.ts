@@ -1,4 +1,5 @@
 // @module-tag slow
+import { parse } from 'csv-parse/sync';
 import { describe, expect, it, vi } from 'vitest';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { sortedRuns } from '../../../src/shared/results/runs/sorting';
@@ -69,7 +70,7 @@ describe('stored runs', () => {
     await settle();
     expect(opened().text()).toContain(reason);
     await click(opened().button('split votes'));
-    expect(names().at(-1)).toBe('Wide');
+    expect(names().at(-1)).toMatch(/^Wide/);
   });
 
   it('are imported from files dropped on the Runs screen, but not on other screens', async () => {
@@ -309,7 +310,10 @@ describe('stored runs', () => {
     const rows = [...document.querySelectorAll('[aria-label="Compared runs"] tbody tr')];
     expect(rows.map((row) => row.textContent.includes('best'))).toEqual([false, true]);
     await opened().press('e');
-    expect(lab.exports.files[0]!.text!.match(/\w+(?=\r\n)/g)).toEqual(['unstable', 'true', 'false']);
+    expect(parse(lab.exports.files[0]!.text!, { columns: true })).toMatchObject([
+      { unstable: 'true' },
+      { unstable: 'false' },
+    ]);
   });
 
   it('show the planned trials of a stopped run, but not the limit of one that ends when it is decided', async () => {

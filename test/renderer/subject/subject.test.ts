@@ -264,7 +264,7 @@ describe('the tuning curve', () => {
     await window.press('w');
     await window.pass(500);
     expect(lastCall('startSweep')).toMatchObject({
-      base: { engine: 'processes', fast: true, cluster: { ...FIRST_SETTINGS, durability: 'os' } },
+      base: { engine: 'processes', fast: true, flush: false, cluster: FIRST_SETTINGS },
       stop: { trials: 400 },
     });
     await window.pass(3000);

@@ -26,7 +26,7 @@ describe('a histogram', () => {
   });
 
   it('is scaled and described', () => {
-    expect(delayInWords(scaledDelay(delay, 2))).toBe('1000 samples with median 4 ms');
+    expect(delayInWords(scaledDelay(delay, 2))).toBe('1000 samples with median 4 ms (p99 7.93)');
   });
 
   it.each(['histogram:1e-7-2e-7:0.5/3:2', 'histogram:0-1:5+1%:histogram:9-10:1'])(

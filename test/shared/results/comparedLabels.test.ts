@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { comparedLabels } from '../../../src/shared/results/runs/comparedLabels';
+import { comparedLabels } from '../../../src/shared/results/runs/title';
 
 it.each([
   [
@@ -17,7 +17,7 @@ it.each([
   ],
   [
     [{}, { preVote: true }],
-    ['150–300 ms', '150–300 ms, PreVote'],
+    ['no PreVote', 'PreVote'],
   ],
   [
     [{}, {}, { nodes: 3 }],

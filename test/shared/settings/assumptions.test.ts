@@ -31,7 +31,7 @@ it('an imported run names no write time that its CSV lacks', () => {
 it.each([
   ['--engine simulation --down 1 --vary pre-vote=off,on', ['write 0 ms', 'CheckQuorum off', 'A down']],
   ['--engine simulation --vary persist=1,2', ['PreVote off', 'CheckQuorum off']],
-  ['--persist 5 --vary durability=os,fsync', ['PreVote off', 'CheckQuorum off', 'durable write 5 ms']],
+  ['--persist 5 --vary durability=os,fsync', ['PreVote off', 'CheckQuorum off', 'disk 5 ms']],
 ])('a sweep names only what holds in every cell: %s', (line, words) => {
   expect(sweepAssumptions(sweepIn(line))).toEqual(words);
 });

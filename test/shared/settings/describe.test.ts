@@ -29,8 +29,8 @@ describe('the non-default settings of an experiment', () => {
       'candidate timeout 50–100 ms',
       'B 100–120 ms',
       'heartbeat offset 50%',
-      'durable write 4 ms',
-      'timer noise uniform 0–1 ms',
+      'disk 4 ms',
+      'timer noise 0–1 ms',
       'timer tick 4 ms',
       'clock drift 100 ppm',
       'base network latency 0.2 ms',
@@ -42,7 +42,7 @@ describe('the non-default settings of an experiment', () => {
       timeline: [{ atMs: 5, action: { type: 'heal' } }],
     };
     expect(nonDefaults(experimentSchema.parse({ conditions }))).toEqual([
-      'synchronised heartbeat off',
+      'no synchronised heartbeat',
       '1 fault at fixed times',
     ]);
   });
@@ -82,17 +82,19 @@ describe('the non-default settings of an experiment', () => {
 describe('the settings in which runs differ', () => {
   const between = (...given: readonly object[]) =>
     differingSettings(given.map((one) => ({ experiment: experimentSchema.parse(one) })));
-  const samples = (longestMs: number) => ({ kind: 'empirical', samplesMs: [1, 2, longestMs] });
-  const withLatency = (longestMs: number) => ({ cluster: { ...USUAL.cluster, latency: samples(longestMs) } });
+  const samples = (shortestMs: number) => ({ kind: 'empirical', samplesMs: [shortestMs, 2, 3] });
+  const withLatency = (shortestMs: number) => ({
+    cluster: { ...USUAL.cluster, latency: samples(shortestMs) },
+  });
 
   it('include values that read alike, numbered so that equal ones can be recognised', () => {
-    expect(between(withLatency(3), withLatency(900), withLatency(3), {})).toEqual([
+    expect(between(withLatency(1), withLatency(0.5), withLatency(1), {})).toEqual([
       {
         name: 'latency',
         values: [
-          '3 samples with median 2 ms (variant 1)',
-          '3 samples with median 2 ms (variant 2)',
-          '3 samples with median 2 ms (variant 1)',
+          '3 samples with median 2 ms (p99 3) (variant 1)',
+          '3 samples with median 2 ms (p99 3) (variant 2)',
+          '3 samples with median 2 ms (p99 3) (variant 1)',
           '0 ms',
         ],
       },

@@ -6,7 +6,6 @@ import { labelChangeSchema, type LabelChange } from '../../../shared/results/lab
 import { command, one } from '../../../terminal/commandLine/command';
 import { onOff, text, QUOTE_LISTS, type Values } from '../../../terminal/commandLine/flag';
 import { checked } from '../../../terminal/flags/checked';
-import { runForJson } from '../../../shared/results/runs/title';
 import { json } from '../../../terminal/flags/output';
 import { runLine, sweepLine } from '../printed/library';
 import { findKept } from '../../../terminal/io/kept';
@@ -31,7 +30,7 @@ export const label = command({
     const [parent, id] = [dirname(folder), basename(folder)];
     if (kind === 'run') {
       const info = await relabelRun(parent, { runId: id, ...change });
-      print(flags.json ? JSON.stringify(runForJson(info), null, 2) : runLine(info));
+      print(flags.json ? JSON.stringify(info, null, 2) : runLine(info));
     } else {
       const info = await relabelSweep(parent, { sweepId: id, ...change });
       print(flags.json ? JSON.stringify(info, null, 2) : sweepLine(info));

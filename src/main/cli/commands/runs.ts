@@ -2,7 +2,6 @@ import { hasRuns, listRuns } from '../../../lab/runs/library';
 import { searchRuns } from '../../../shared/results/runs/search';
 import { cleanUpAfterKilledLabs } from '../../../service/folders';
 import { command, several } from '../../../terminal/commandLine/command';
-import { runForJson } from '../../../shared/results/runs/title';
 import { json, runs as runsFlag, runsFolderOf } from '../../../terminal/flags/output';
 import { pointToDesktopResults } from '../printed/desktopResults';
 import { runLine } from '../printed/library';
@@ -16,7 +15,7 @@ export const runs = command({
     const folder = runsFolderOf(flags);
     await cleanUpAfterKilledLabs(folder);
     const found = searchRuns(await listRuns(folder), words.join(' '));
-    if (flags.json) print(JSON.stringify(found.map(runForJson), null, 2));
+    if (flags.json) print(JSON.stringify(found, null, 2));
     else if (found.length === 0) {
       note(`No runs in ${folder}${words.length === 0 ? '' : ' match these words'}.`);
       await pointToDesktopResults('runs', folder, hasRuns);

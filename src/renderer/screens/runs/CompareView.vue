@@ -31,6 +31,9 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
         <h2>Split votes and downtime</h2>
         <SegmentedField v-model="trials" label="Trials to include" :options="WHICH" />
       </header>
+      <p v-if="comparison.shared.length > 0" class="soft small">
+        All runs: {{ comparison.shared.join(' · ') }}
+      </p>
       <RangeTable :rows="rows" heading="run" class="table" />
     </section>
     <div class="right pane-column">

@@ -1,22 +1,33 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { count, duration, interval, percent, UNKNOWN } from '../../../shared/basics/format';
+import { hasLatencyLink } from '../../../shared/delays/places';
+import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import type { ListedRun } from '../../../shared/results/runs/listing';
 import type { RunInfo } from '../../../shared/results/runs/run';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import { linksInWords } from '../../../shared/delays/placesText';
 import { whyNoRate } from '../../../shared/results/headlineRate';
 import { hasUnknownLinks, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
+import { givenNameOf } from '../../../shared/results/runs/title';
 import type { RunSummary } from '../../../shared/results/runStatistics';
-import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../../basics/format';
+import { dayAndTime } from '../../basics/format';
 import KeepTools from '../../widgets/labels/KeepTools.vue';
 import LabelMarks from '../../widgets/labels/LabelMarks.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
 
-defineProps<{ run: RunInfo; isChosen: boolean }>();
+const props = defineProps<{ run: ListedRun; isChosen: boolean }>();
 const emit = defineEmits<{ toggle: [asRange: boolean] }>();
 const store = useRunsStore();
 const measurement = useMeasurementStore();
+
+const givenName = computed(() => givenNameOf(props.run));
+/** The settings that tell the run from the others. A run that has none besides its columns goes by its kind. */
+const label = computed(
+  () => props.run.label || (givenName.value === null ? KIND_WORDS[props.run.experiment.kind].title : ''),
+);
 
 /** The running measurement, or null. Its summary comes from live updates because none is on disk yet. */
 const underWay = computed(() => (measurement.running ? measurement.current : null));
@@ -47,8 +58,8 @@ const SPLITS = 4;
 function latencyOf(run: RunInfo): string {
   if (run.damage?.settings === 'lost') return UNKNOWN;
   if (hasUnknownLinks(run)) return 'unknown';
-  const { places, latency } = run.experiment.cluster;
-  return places ? `${new Set(places.sites).size} sites` : delayInShort(latency);
+  const { cluster } = run.experiment;
+  return hasLatencyLink(cluster) ? delayInShort(cluster.latency) : 'by site';
 }
 
 function cellsOf(run: RunInfo): readonly string[] {
@@ -91,7 +102,8 @@ function marksOf({ runId, experiment, imported, damage }: RunInfo): readonly str
     <th scope="row">
       <div class="called">
         <button type="button" class="name" :title="run.name" @click.stop="store.open(run)">
-          {{ run.name }}
+          {{ givenName ?? label }}
+          <span v-if="givenName !== null && label !== ''" class="soft">{{ label }}</span>
         </button>
         <LabelMarks :marks="marksOf(run)" :tags="run.tags" :folder="run.runId" />
       </div>
@@ -129,17 +141,32 @@ th {
   max-width: 0;
 }
 
-/* After the name, only the start and the latency may be truncated: numbers stay whole. */
-.started .cell,
-.latency .cell {
+/* A name wraps, because its last word may be all that tells two runs apart. */
+.item-table .name {
+  padding: 5px 0;
+  white-space: normal;
+  overflow-wrap: anywhere;
+  text-align: left;
+}
+
+.name .soft {
+  font-weight: 400;
+}
+
+/* Only the start may be truncated: numbers stay whole. */
+.started .cell {
   display: inline-block;
   overflow: hidden;
   text-overflow: ellipsis;
   vertical-align: bottom;
 }
 
+/* A delay with spikes is long. */
 .latency .cell {
+  display: inline-block;
+  width: max-content;
   max-width: 130px;
+  white-space: normal;
 }
 
 @media (max-width: 1120px) {
@@ -148,7 +175,7 @@ th {
   }
 
   .latency .cell {
-    max-width: 84px;
+    max-width: 100px;
   }
 }
 </style>

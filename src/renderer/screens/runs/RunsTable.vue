@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { defaultRangeExtractor, useVirtualizer, type Range } from '@tanstack/vue-virtual';
-import { computed, onMounted, useTemplateRef, watch, watchEffect } from 'vue';
+import { computed, onMounted, useTemplateRef, watch, watchEffect, type ComponentPublicInstance } from 'vue';
 import type { SortKey } from '../../../shared/results/runs/sorting';
 import { share } from '../../basics/share';
 import { useRunTableStore } from '../../state/runs/runTableStore';
@@ -12,6 +12,7 @@ import { useRowFocus } from './useRowFocus';
 const props = defineProps<{ runIds: readonly string[] }>();
 const store = useRunTableStore();
 
+/** The height of a row whose name takes one line. */
 const ROW_PX = 32;
 /** Rows drawn beyond each edge of the view, which Tab can reach before the list scrolls. */
 const OVERSCAN = 4;
@@ -35,6 +36,10 @@ const HEAD: readonly { title: string; sort?: SortKey; chars: number; tip: string
 
 const scroller = useTemplateRef<HTMLElement>('scroller');
 const { focusedRow, onFocus, onKey } = useRowFocus(scroller, () => props.runIds.length, ROW_PX);
+const keyAt = computed(() => {
+  const { runIds } = props;
+  return (index: number) => runIds[index] ?? index;
+});
 const list = useVirtualizer(
   computed(() => {
     const count = props.runIds.length;
@@ -43,6 +48,10 @@ const list = useVirtualizer(
       count,
       getScrollElement: () => scroller.value,
       estimateSize: () => ROW_PX,
+      getItemKey: keyAt.value,
+      // Hidden rows have no height, which must not replace their estimate.
+      measureElement: (row: Element) => Math.max(ROW_PX, Math.round(row.getBoundingClientRect().height)),
+      indexAttribute: 'data-row',
       overscan: OVERSCAN,
       initialOffset: () => store.scrolledPx,
       rangeExtractor: (range: Range) =>
@@ -60,17 +69,22 @@ watchEffect(() => {
   if (drawn.value.length > 0) store.drawnRows = drawn.value;
 });
 
-/** The drawn rows that have been loaded, each with the number of rows left out above. */
+/** The drawn rows that have been loaded, each with the height of the rows left out above, px. */
 const rows = computed(() =>
-  drawn.value
-    .flatMap((index) => {
+  list.value
+    .getVirtualItems()
+    .flatMap(({ index, start, end }) => {
       const run = store.infoOf(props.runIds[index] ?? '');
-      return run === undefined ? [] : { index, run };
+      return run === undefined ? [] : { index, run, start, end };
     })
-    .map((row, at, all) => ({ ...row, skipped: row.index - 1 - (all[at - 1]?.index ?? -1) })),
+    .map((row, at, all) => ({ ...row, skipped: row.start - (all[at - 1]?.end ?? 0) })),
 );
-const skippedAtEnd = computed(() => props.runIds.length - 1 - (rows.value.at(-1)?.index ?? -1));
-const heightOf = (count: number) => ({ height: `${count * ROW_PX}px` });
+const skippedAtEnd = computed(() => list.value.getTotalSize() - (rows.value.at(-1)?.end ?? 0));
+
+function measure(row: Element | ComponentPublicInstance | null): void {
+  const element: unknown = row !== null && '$el' in row ? row.$el : row;
+  if (element instanceof Element) list.value.measureElement(element);
+}
 
 function restoreScroll(): void {
   if (scroller.value !== null) scroller.value.scrollTop = store.scrolledPx;
@@ -133,8 +147,9 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
       </thead>
       <tbody tabindex="-1" @focusin="onFocus" @keydown="onKey">
         <template v-for="{ index, run, skipped } in rows" :key="run.runId">
-          <tr v-if="skipped > 0" class="skipped" aria-hidden="true" :style="heightOf(skipped)"></tr>
+          <tr v-if="skipped > 0" class="skipped" aria-hidden="true" :style="{ height: `${skipped}px` }"></tr>
           <RunRow
+            :ref="measure"
             :run="run"
             :is-chosen="store.chosen.has(run.runId)"
             :data-row="index"
@@ -143,7 +158,12 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
             @toggle="store.toggle(run.runId, $event)"
           />
         </template>
-        <tr v-if="skippedAtEnd > 0" class="skipped" aria-hidden="true" :style="heightOf(skippedAtEnd)"></tr>
+        <tr
+          v-if="skippedAtEnd > 0"
+          class="skipped"
+          aria-hidden="true"
+          :style="{ height: `${skippedAtEnd}px` }"
+        ></tr>
       </tbody>
     </table>
   </div>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Upload } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { count, plural } from '../../../shared/basics/format';
 import { openActions } from '../../actions/openActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -18,7 +19,6 @@ import TagsMenu from './TagsMenu.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
 import { useRunTableStore } from '../../state/runs/runTableStore';
 import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
-import { count, plural } from '../../basics/format';
 
 const lab = useLabStore();
 const store = useRunsStore();
@@ -130,6 +130,9 @@ onBeforeUnmount(store.close);
           @click="store.list"
         />
       </header>
+      <p v-if="store.listing?.shared.length" class="shared soft small selectable">
+        All runs: {{ store.listing.shared.join(' · ') }}
+      </p>
       <section class="card list">
         <p v-if="store.problem" class="empty-list" role="alert">{{ store.problem }}</p>
         <p v-else-if="table.found === null" class="empty-list soft" role="status">Loading runs…</p>
@@ -149,6 +152,10 @@ onBeforeUnmount(store.close);
 <style scoped>
 header {
   min-height: 28px;
+  padding: 0 4px;
+}
+
+.shared {
   padding: 0 4px;
 }
 

@@ -4,7 +4,7 @@ import { ASSUMED_STALLS, machineSettingsOf } from '../../../shared/cluster/machi
 import { hasNodeTimeouts, withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings, Timing } from '../../../shared/cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
-import { delayWithP99 } from '../../../shared/delays/delayWords';
+import { delayInShort } from '../../../shared/delays/delayWords';
 import { predictedWrite } from '../../../shared/experiment/chargedWrites';
 import { DEFAULT_GOAL, type AdviceRequest } from '../../../shared/predict/advice';
 import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
@@ -61,7 +61,7 @@ export function triedRemarks(
   target: number | null,
 ): string[] {
   const { goal, statedGoals = [], pauseMs = 0 } = request;
-  const assumedDisk = isDiskAssumed(request) && after.persist ? delayWithP99(after.persist) : null;
+  const assumedDisk = isDiskAssumed(request) && after.persist ? delayInShort(after.persist) : null;
   const hasOtherGoals =
     statedGoals.some((name) => name !== 'splitVotes' || goal.splitVotes !== target) ||
     goal.spuriousPerDay !== DEFAULT_GOAL.spuriousPerDay ||

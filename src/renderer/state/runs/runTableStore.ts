@@ -1,7 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch, watchEffect } from 'vue';
-import type { RunListing, RunSearch } from '../../../shared/results/runs/listing';
-import type { RunInfo } from '../../../shared/results/runs/run';
+import type { ListedRun, RunListing, RunSearch } from '../../../shared/results/runs/listing';
 import type { SortOrder } from '../../../shared/results/runs/sorting';
 import { keepLoaded } from '../../basics/keepLoaded';
 import { share } from '../../basics/share';
@@ -20,7 +19,7 @@ interface Wanted {
 
 interface Loaded extends Omit<Wanted, 'rows'> {
   readonly runIds: readonly string[];
-  readonly infos: ReadonlyMap<string, RunInfo | undefined>;
+  readonly infos: ReadonlyMap<string, ListedRun | undefined>;
 }
 
 /** Store for the table of the Runs screen. The lab searches and sorts, and describes only the rows near the view. */

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
+import { plural } from '../../../shared/basics/format';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import { electionsTable } from '../../../shared/diagnosis/electionsCsv';
 import {
@@ -8,9 +9,8 @@ import {
   type ExportKind,
   type TrialsCsv,
 } from '../../../shared/results/export';
-import { clustersInName } from '../../../shared/results/exportName';
+import { resultsInName } from '../../../shared/results/exportName';
 import type { SweepExportKind } from '../../../shared/sweep/sweepData';
-import { plural } from '../../basics/format';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSaving } from '../export/saving';
 import { usePreferencesStore } from '../preferences/preferencesStore';
@@ -96,7 +96,7 @@ export const useExportStore = defineStore('export', () => {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
     if (parts.length === 0) return [];
     const saveRows = () => {
-      const clusters = clustersInName(rows.flatMap(({ measured }) => measured?.experiment ?? []));
+      const clusters = resultsInName(rows.flatMap(({ measured }) => measured ?? []));
       saveTable(`${title} ${clusters}`, completeRows().then(rangesTable));
     };
     const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));

@@ -2,6 +2,7 @@
 import { Check, ChevronDown, RotateCcw, Save, Trash2 } from '@lucide/vue';
 import { DropdownMenuGroup, DropdownMenuItem, DropdownMenuLabel } from 'reka-ui';
 import { ref } from 'vue';
+import { percent, rangeInWords } from '../../../shared/basics/format';
 import type { SavedPreset } from '../../../shared/contract/preferences';
 import { sameSetup } from '../../../shared/pools/setup';
 import { usePreferencesStore } from '../../state/preferences/preferencesStore';
@@ -11,9 +12,8 @@ import UiMenu from '../ui/UiMenu.vue';
 import SavePresetDialog from './SavePresetDialog.vue';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { medianOf } from '../../../shared/delays/delayTail';
-import { delayInWords, delayWithP99 } from '../../../shared/delays/delayWords';
+import { delayInWords, delayInShort } from '../../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../../shared/systems/presets';
-import { percent, rangeInWords } from '../../basics/format';
 import { useToastStore } from '../../state/view/toastStore';
 import { retuneBetween } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -45,7 +45,7 @@ function leftBy({ change }: Preset): readonly string[] {
   return [
     ...(change.latency === undefined && medianOf(latency) > 0 ? [`latency ${delayInWords(latency)}`] : []),
     ...(places ? ['sites'] : []),
-    ...(persist ? [`disk write ${delayWithP99(persist)}`] : []),
+    ...(persist ? [`disk write ${delayInShort(persist)}`] : []),
     ...(hasNodeTimeouts(tuning.settings) ? ['ranges per node'] : []),
     ...(change.loss === undefined && loss > 0 ? [`loss ${percent(loss)}`] : []),
     ...(hasClients(tuning.settings) ? [`load ${loadInWords(tuning.settings)}`] : []),

@@ -1,5 +1,14 @@
+import {
+  asSentence,
+  capitalised,
+  count,
+  duration,
+  inSeries,
+  plural,
+  predictedPerDay,
+} from '../../../shared/basics/format';
 import type { Remark } from '../../../shared/cluster/remarks';
-import { delayWithP99 } from '../../../shared/delays/delayWords';
+import { delayInShort } from '../../../shared/delays/delayWords';
 import { NO_FAULTS, predictedExperimentOf, type Setup } from '../../../shared/pools/setup';
 import { anyLossInWords, assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
 import { SETTINGS } from '../../../shared/settings/settings';
@@ -11,15 +20,6 @@ import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { hasHeadlineRate, tooFewInWords } from '../../../shared/results/headlineRate';
 import { unfinishedInWords, type RunSummary } from '../../../shared/results/runStatistics';
 import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
-import {
-  asSentence,
-  capitalised,
-  count,
-  duration,
-  inSeries,
-  plural,
-  predictedPerDay,
-} from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
@@ -66,7 +66,7 @@ export function assumedInWords(measured: Pool | null, setup: Setup, withSwitches
   const plain = { ...experiment, conditions: { ...experiment.conditions, ...NO_FAULTS } };
   const omitted = [SETTINGS.nodeTimeouts.path, SETTINGS.preVote.path, SETTINGS.checkQuorum.path];
   const { persist } = experiment.environment;
-  const write = `${delayWithP99(persist)}${setup.settings.persist ? '' : ' (assumed)'}`;
+  const write = `${delayInShort(persist)}${setup.settings.persist ? '' : ' (assumed)'}`;
   const switches =
     preVote === checkQuorum
       ? [`PreVote and CheckQuorum ${preVote ? 'on' : 'off'}`]

@@ -110,6 +110,9 @@ export interface BestRange {
 }
 
 export interface Comparison {
+  readonly title: string;
+  /** Phrases for the settings that all runs have in common. */
+  readonly shared: readonly string[];
   readonly baseline: string;
   /** Null unless the runs differ only in their timeouts, and have enough trials to be judged. */
   readonly ranges: BestRange | null;

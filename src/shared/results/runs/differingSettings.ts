@@ -1,5 +1,6 @@
+import { inSentence } from '../../settings/setting';
 import type { RunInfo } from './run';
-import { describeSettings, inSentence } from '../../settings/describe';
+import { describeSettings } from '../../settings/describe';
 
 export interface DifferingSetting {
   readonly name: string;

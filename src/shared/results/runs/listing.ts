@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { SETTINGS } from '../../settings/settings';
 import { runIdSchema, type RunInfo } from './run';
 import { sortOrderSchema } from './sorting';
 
@@ -9,12 +10,22 @@ export const MOST_RUNS_PER_ROW = 20;
 
 export interface RunListing {
   readonly runIds: readonly string[];
+  /** Phrases for the settings that all runs share, apart from those in the list's own columns. */
+  readonly shared: readonly string[];
   /** All tags in alphabetical order, each with its number of runs. */
   readonly tags: readonly { readonly tag: string; readonly runs: number }[];
   /** All pinned runs, newest first. */
   readonly pinned: readonly Pick<RunInfo, 'runId' | 'name'>[];
   /** The `clusterKey` of every cluster that has a run for Live. */
   readonly clusters: readonly string[];
+}
+
+/** The settings that the list of runs shows in columns and marks of their own. */
+export const LISTED_PATHS = ['engine', SETTINGS.electionTimeout.path, SETTINGS.latency.path];
+
+export interface ListedRun extends RunInfo {
+  /** The settings in which the run differs from the other listed runs, apart from `LISTED_PATHS`. May be empty. */
+  readonly label: string;
 }
 
 export const runSearchSchema = z.strictObject({ query: z.string(), order: sortOrderSchema });

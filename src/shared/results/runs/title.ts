@@ -1,65 +1,58 @@
-import { delayInWords } from '../../delays/delayWords';
-import { placesInWords } from '../../delays/placesText';
-import { experimentSchema, type Experiment } from '../../experiment/experiment';
-import { DEFAULT_OUTAGE_MS } from '../../experiment/fields';
-import { KIND_WORDS } from '../../experiment/experimentKinds';
-import { percentTick, plural, rangeInWords } from '../../basics/format';
-import { SYSTEMS } from '../../systems';
-import { usualSettings } from '../../systems/measured';
-import { nonDefaults } from '../../settings/describe';
-import { isNone, NO_DELAY } from '../../delays/distribution';
-import { isSameLoad, loadInFull } from '../../cluster/load';
-import { usualHeartbeatMs } from '../../cluster/settings';
-import { hasChargedWrites, statedWrite, withWrite } from '../../experiment/chargedWrites';
+import { inRoom } from '../../basics/characters';
+import { inSeries, plural } from '../../basics/format';
+import type { Experiment } from '../../experiment/experiment';
+import { SETTINGS } from '../../settings/settings';
+import { LONGEST_NAME } from '../labels';
+import { nameResults } from '../naming';
+import type { RunInfo } from './run';
 
-const DEFAULTS = experimentSchema.parse({});
+type Run = Pick<RunInfo, 'name' | 'experiment' | 'unknownSettings'>;
 
-type Titled = Pick<Experiment, 'name' | 'kind' | 'cluster' | 'system'> & Partial<Experiment>;
-
-/** Returns a run's name or, if it is unnamed, a title made of its kind, system and non-default settings. */
-export function titleOfRun(run: Titled): string {
-  return run.name === run.kind ? titleParts(run).join(', ') : run.name;
+/** Returns a run's name or, if it is unnamed, a title of its settings that fits the name field. */
+export function titleOfRun(experiment: Experiment): string {
+  if (experiment.name !== experiment.kind) return experiment.name;
+  const { shared } = nameResults([{ experiment }], ['engine']);
+  const whole = shared.join(', ');
+  if (whole.length <= LONGEST_NAME) return whole;
+  const parts = SETTINGS.kind.isDefault(experiment) ? shared.slice(1) : shared;
+  const fitting = parts
+    .map((_, at) => [...parts.slice(0, at + 1), ...(at + 1 < parts.length ? ['…'] : [])].join(', '))
+    .findLast(({ length }) => length <= LONGEST_NAME);
+  return fitting ?? inRoom(whole, LONGEST_NAME);
 }
 
-export function titleParts(run: Titled): string[] {
-  const measured = { ...DEFAULTS, ...run };
-  const experiment = withWrite({ ...measured, flush: undefined }, statedWrite(measured) ?? NO_DELAY);
-  const { kind, system, cluster, crash, outageMs } = experiment;
-  return [
-    KIND_WORDS[kind].title,
-    ...(system === undefined ? [] : [SYSTEMS[system].name]),
-    plural(cluster.nodes, 'node'),
-    rangeInWords(cluster),
-    ...nonDefaults(experiment),
-    ...clusterDetails(experiment),
-    ...(crash === 'pause' ? ['leader paused'] : []),
-    ...(experiment.fast === true ? ['fast'] : []),
-    ...(hasChargedWrites(measured) ? ['no flush'] : []),
-    ...(outageMs === null || outageMs === DEFAULT_OUTAGE_MS ? [] : [`outage ${outageMs} ms`]),
+/** Returns the name that the user gave a run, or null if it has a generated title. */
+export function givenNameOf({ name, experiment }: Run): string | null {
+  return name === titleOfRun({ ...experiment, name: experiment.kind }) ? null : name;
+}
+
+/**
+ * Returns distinct labels for compared runs from the settings in which they differ: "150–200 ms", "3 nodes, PreVote". A
+ * run that its settings do not distinguish gets a letter, and its name if it has one.
+ */
+export function comparedLabels(runs: readonly Run[]): string[] {
+  const labels = nameResults(runs).labels.map((parts) => parts.join(', '));
+  return runs.map((run, at) => {
+    const label = labels[at] ?? '';
+    if (label !== '' && labels.indexOf(label) === labels.lastIndexOf(label)) return label;
+    const letter = String.fromCharCode(65 + at);
+    const words = givenNameOf(run) ?? label;
+    return words === '' ? `Run ${letter}` : `${letter} ${words}`;
+  });
+}
+
+/** Returns the title of a comparison: the names of its runs, or their labels, or else what differs, as far as it fits. */
+export function titleOfComparison(runs: readonly Run[]): string {
+  const { differing } = nameResults(runs);
+  const names = runs.flatMap((run) => givenNameOf(run) ?? []);
+  const many = plural(runs.length, 'run');
+  const titles = [
+    new Set(names).size === runs.length && inSeries(names),
+    differing.length === 1 && comparedLabels(runs).join(' vs '),
+    differing.length > 0 && `${many} that differ in ${inSeries(differing)}`,
   ];
-}
-
-function clusterDetails({ system, cluster }: Experiment): string[] {
-  const { electionTimeoutMinMs, heartbeatMs, latency, places, loss, preVote, checkQuorum, durability } =
-    cluster;
-  const usual = system === undefined ? DEFAULTS.cluster : usualSettings(system);
-  const usualHeartbeat = system === undefined ? usualHeartbeatMs(electionTimeoutMinMs) : usual.heartbeatMs;
-  return [
-    ...(heartbeatMs === usualHeartbeat ? [] : [`heartbeat ${Number(heartbeatMs.toFixed(2))} ms`]),
-    ...(isNone(latency) ? [] : [`latency ${delayInWords(latency)}`]),
-    ...(places ? [placesInWords(places)] : []),
-    ...(loss > 0 ? [`loss ${percentTick(loss)}`] : []),
-    ...(preVote ? ['PreVote'] : []),
-    ...(checkQuorum ? ['CheckQuorum'] : []),
-    ...(isSameLoad(cluster, usual) ? [] : [`load ${loadInFull(cluster)}`]),
-    ...(durability === usual.durability ? [] : [`durability ${durability}`]),
-  ];
-}
-
-/** Generated titles in `--json` output keep the older word "delay" for latency, as scripts may match it. */
-export function runForJson<Run extends { readonly name: string; readonly experiment: Experiment }>(
-  run: Run,
-): Run {
-  const isUnnamed = run.name !== run.experiment.name && run.name === titleOfRun(run.experiment);
-  return isUnnamed ? { ...run, name: run.name.replace(', latency ', ', delay ') } : run;
+  return (
+    titles.filter((title) => title !== false).find(({ length }) => length <= LONGEST_NAME) ??
+    `${many} compared`
+  );
 }
