@@ -1,4 +1,6 @@
 // @module-tag slow
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { describe, expect, it, vi } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
@@ -23,6 +25,14 @@ import { cellExperiments } from '../../../src/shared/sweep/grid';
 import { readWords } from '../../../src/terminal/commandLine/words';
 import { SWEEP_FLAGS, withFlags } from '../../../src/terminal/flags/sweep';
 import { useSmallSamples } from '../../tools/advisor/smallSamples';
+import { folderForTest } from '../../folders';
+import { RunRecorder } from '../../../src/lab/runs/recorder';
+import { experimentSetup } from '../../../src/lab/trial/trialContext';
+import { crashOf } from '../../../src/shared/experiment/experiment';
+import { trialWith } from '../../lab/trial/trials';
+import { runInfo } from '../../../src/lab/runs/library';
+import { exportRun } from '../../../src/lab/runs/exportRun';
+import { importOne } from '../../lab/runs/importOne';
 import { experimentIn, raftLab, sweepIn, wordsOf } from './raftLab';
 
 /** This file gives every setting to every entry point, and compares the figures with those of `predict`. */
@@ -184,10 +194,47 @@ const onlyCell = (sweep) => calculatedFor(cellExperiments(sweep)[0]);
 const otherAxis = (id) =>
   SETTINGS[id].decides.some((what) => /^timeout/.test(what)) ? 'nodes' : 'electionTimeout';
 
+const BY = { version: '1.2.3' };
+
+/** Stores a run of one trial with these settings, under a name that the user gave. */
+async function stored(settings, engine) {
+  const runsFolder = folderForTest();
+  const experiment = experimentIn(`--engine ${engine} ${flagsOf(settings)} --name`, 'Rack 4, "cold"');
+  const { cluster, kind, seed } = experiment;
+  const recorder = await RunRecorder.create(runsFolder, experiment, BY);
+  const { runId } = recorder;
+  const setup = {
+    ...cluster,
+    latency: experimentSetup(experiment).latencyLabel,
+    crashMode: crashOf(experiment),
+  };
+  await recorder.append(trialWith({ ...setup, runId, kind, seed, engine, alive: cluster.nodes - 1 }), []);
+  await recorder.close();
+  return { runsFolder, runId };
+}
+
+async function opened({ runsFolder, runId }) {
+  const { name, experiment, unknownSettings = [] } = await runInfo(runsFolder, runId);
+  expect([name, unknownSettings]).toEqual(['Rack 4, "cold"', []]);
+  return calculatedFor(experiment);
+}
+
+async function reimported({ runsFolder, runId }) {
+  const { fileName, open } = await exportRun(runsFolder, { runId, kind: 'trials' }, () =>
+    Promise.resolve(''),
+  );
+  const csv = await text(Readable.from(open()));
+  const elsewhere = folderForTest();
+  return { runsFolder: elsewhere, runId: await importOne(elsewhere, { fileName, text: csv }, BY) };
+}
+
 const ENTRY_POINTS = {
   measure: (settings, _, engine) => printedWith(experimentIn(`--engine ${engine} ${flagsOf(settings)}`)),
   'an experiment file': (settings, _, engine) =>
     printedWith(parseExperiment(JSON.stringify(fieldsOf(settings, engine)), 'experiment.json')),
+  'a stored run': async (settings, _, engine) => opened(await stored(settings, engine)),
+  'an exported CSV that is imported': async (settings, _, engine) =>
+    opened(await reimported(await stored(settings, engine))),
   'the base of a sweep': (settings, id, engine) => {
     const axis = otherAxis(id);
     const flags = flagsOf(besideAxis(settings, axis));
