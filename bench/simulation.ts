@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { figure16Experiment } from '../src/tools/reproduce/figure16';
+import { figure16Experiment } from '../src/shared/reference/experiments';
 import { FIGURE_16_LINES } from '../src/shared/reference/figure16';
 import { simulateInParallel } from '../src/lab/simulation/parallelThreads';
 import { runSimulation } from '../src/lab/simulation/runSimulation';

@@ -20,3 +20,15 @@ export function inRoom(written: string, room: number): string {
   }
   return written;
 }
+
+/** Wraps text at spaces into lines of at most `width` characters. Longer words are not split. */
+export function wrap(text: string, width: number): string[] {
+  const lines = [''];
+  for (const word of text.split(' ')) {
+    const line = lines.at(-1) ?? '';
+    if (line === '') lines[lines.length - 1] = word;
+    else if (line.length + 1 + word.length <= width) lines[lines.length - 1] = `${line} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}

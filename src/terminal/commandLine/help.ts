@@ -1,4 +1,4 @@
-import { wrap } from '../io/blockLines';
+import { wrap } from '../../shared/basics/characters';
 import type { Command } from './command';
 import { FLAG_GROUPS, type Flag } from './flag';
 import { typedName } from './words';

@@ -7,6 +7,7 @@ import {
   type Tone,
   type Value,
 } from '../../shared/blocks/blocks';
+import { wrap } from '../../shared/basics/characters';
 import { colors } from './colours';
 
 /** This file renders report blocks as terminal text. */
@@ -30,18 +31,6 @@ export function blocksAsText(
   columns = process.stdout.isTTY ? process.stdout.columns : Infinity,
 ): string {
   return ['', ...linesOf(blocksOf(parts), columns < NARROWEST ? Infinity : columns - 1, true), ''].join('\n');
-}
-
-/** Wraps text at spaces into lines of at most `width` characters. Longer words are not split. */
-export function wrap(text: string, width: number): string[] {
-  const lines = [''];
-  for (const word of text.split(' ')) {
-    const line = lines.at(-1) ?? '';
-    if (line === '') lines[lines.length - 1] = word;
-    else if (line.length + 1 + word.length <= width) lines[lines.length - 1] = `${line} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
 }
 
 /** Renders blocks as lines, with blank lines around sections, tables and top-level lists of facts. */

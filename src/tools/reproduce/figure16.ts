@@ -7,68 +7,9 @@ import {
   type Figure16Tolerance,
 } from '../../shared/reference/reference';
 import { verdictOf } from '../../shared/reference/verdict';
-import { IDEAL, type Environment } from '../../shared/experiment/environment';
-import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import type { Engine } from '../../shared/experiment/fields';
-import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
 import { shareAtOrBelow } from '../../lab/statistics/ecdf';
 import { quantile, quantileInterval } from '../../shared/basics/quantile';
 import type { SortedSamples } from '../../lab/statistics/sortedSamples';
-
-/**
- * The hardware behind the Raft paper's Figure 16, estimated by fitting all ten lines together: 0.4 ms one-way latency,
- * writes uniform in 0–7.4 ms (as from disk rotation), and timers up to 0.06 ms late. The 150–150 ms line is sensitive
- * to timer noise, because its servers all have the same timeout.
- */
-const FIGURE_16_ENVIRONMENT: Environment = {
-  ...IDEAL,
-  ownLatency: { kind: 'fixed', ms: 0.4 },
-  persist: { kind: 'uniform', minMs: 0, maxMs: 7.4 },
-  timerNoise: { kind: 'uniform', minMs: 0, maxMs: 0.06 },
-  extraEntries: [3, 3, 2, 1, 0],
-};
-
-/** Trial limit for Figure 16's line with a fixed timeout, as in the paper. Each trial takes about half a minute. */
-const TRIALS_WITHOUT_RANDOMNESS = 100;
-
-export interface Figure16Options {
-  readonly engine: Engine;
-  readonly trials: number;
-  readonly seed: number;
-  /** Number of real clusters, or simulation threads, to run in parallel. */
-  readonly concurrency?: Experiment['concurrency'];
-}
-
-/**
- * Builds the experiment for one line of the Raft paper's Figure 16 (Ongaro & Ousterhout, extended version, §9.3). The
- * leader of five servers sends a simultaneous heartbeat, then crashes at a random point in its heartbeat interval (half
- * the minimum timeout). The four survivors have logs of different lengths, so two of them cannot win.
- *
- * Real nodes use the fitted latency and write times, with durability `os` so that the machine's disk adds no time.
- * Their timer noise is the machine's own.
- */
-export function figure16Experiment(
-  { minMs, maxMs }: Figure16Line,
-  { engine, trials, seed, concurrency = 'auto' }: Figure16Options,
-): Experiment {
-  const { ownLatency, persist, extraEntries } = FIGURE_16_ENVIRONMENT;
-  const settings = {
-    ...DEFAULT_SETTINGS,
-    electionTimeoutMinMs: minMs,
-    electionTimeoutMaxMs: maxMs,
-    heartbeatMs: minMs / 2,
-  };
-  return experimentSchema.parse({
-    name: `figure-16 ${minMs}-${maxMs}`,
-    engine,
-    cluster: engine === 'simulation' ? settings : { ...settings, latency: ownLatency, durability: 'os' },
-    trials: minMs === maxMs ? Math.min(trials, TRIALS_WITHOUT_RANDOMNESS) : trials,
-    concurrency,
-    seed,
-    trialCapMs: 3_600_000,
-    environment: engine === 'simulation' ? FIGURE_16_ENVIRONMENT : { ...IDEAL, persist, extraEntries },
-  });
-}
 
 /** Quantiles compared with the published ones. Minimum and maximum are omitted: they depend on the number of trials. */
 const INNER_QUANTILES = ['p5', 'p10', 'p25', 'p50', 'p75', 'p90', 'p95', 'p99'] as const;

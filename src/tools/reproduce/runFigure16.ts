@@ -14,7 +14,8 @@ import { simulateInParallel } from '../../lab/simulation/parallelThreads';
 import { runSimulation, threadsFor } from '../../lab/simulation/runSimulation';
 import type { Spawner } from '../../lab/spawn/spawner';
 import { SortedSamples } from '../../lab/statistics/sortedSamples';
-import { compareWithFigure16, figure16Experiment, type LineDowntimes } from './figure16';
+import { figure16Experiment } from '../../shared/reference/experiments';
+import { compareWithFigure16, type LineDowntimes } from './figure16';
 import { clustersFor, expectedMs, remainingMs } from './figure16Pace';
 
 export interface ReproduceOptions {

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { SpuriousRate, Recommendation } from '../../../src/shared/predict/advice';
-import { wrap } from '../../../src/terminal/io/blockLines';
+import { wrap } from '../../../src/shared/basics/characters';
 import { raftLab } from './raftLab';
 
 interface Predicted {
