@@ -652,6 +652,7 @@ export class FakeLab implements LabApi {
         label: comparedLabels(infos)[i]!,
         clean: summary.clean,
         kind: experiment.kind,
+        experiment,
         damage,
         trials: summary.trials,
         capped: summary.capped,

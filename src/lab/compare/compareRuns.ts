@@ -21,7 +21,6 @@ import { openRun } from '../runs/openRun';
 import { pooledDigest } from '../runs/pool';
 import { runFolderOf } from '../runs/folder';
 import { quantileEstimate } from '../statistics/difference';
-import type { Experiment } from '../../shared/experiment/experiment';
 import { whoWins } from '../../shared/results/whoWins';
 import { winnersOf } from '../../shared/results/wins';
 import { dkwHalfWidth } from '../statistics/ecdf';
@@ -40,13 +39,21 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
   const infos = await Promise.all(request.runIds.map((runId) => runInfo(runsFolder, runId)));
   const labels = comparedLabels(infos);
   const loaded = await Promise.all(
-    infos.map(async ({ runId, name, startedAt, damage, experiment, origin }, i) => {
+    infos.map(async ({ runId, name, startedAt, damage, experiment, unknownSettings, origin }, i) => {
       const { kind } = experiment;
       const runIds = pooled.find(([first]) => first === runId) ?? [runId];
       const { summary, ...sampled } = await load(
         runsFolder,
-        { runId, runIds, name, label: labels[i] ?? name, kind, damage },
-        experiment,
+        {
+          runId,
+          runIds,
+          name,
+          label: labels[i] ?? name,
+          kind,
+          damage,
+          experiment,
+          ...(unknownSettings && { unknownSettings }),
+        },
         trials,
       );
       const result = { id: runId, of: { runId }, name, startedAt, experiment, summary };
@@ -81,10 +88,13 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
 
 async function load(
   runsFolder: string,
-  run: Pick<ComparedRun, 'runId' | 'runIds' | 'name' | 'label' | 'kind' | 'damage'>,
-  experiment: Experiment,
+  run: Pick<
+    ComparedRun,
+    'runId' | 'runIds' | 'name' | 'label' | 'kind' | 'damage' | 'experiment' | 'unknownSettings'
+  >,
   wanted: ComparisonRequest['trials'],
 ): Promise<SampledRun & { readonly summary: RunSummary }> {
+  const { experiment } = run;
   const folders = run.runIds.map((runId) => runFolderOf(runsFolder, runId));
   const reading =
     folders.length > 1 ? pooledDigest(folders) : digestOfRun(runFolderOf(runsFolder, run.runId));

@@ -3,12 +3,13 @@ import type { ComparedRun } from '../results/runs/comparison';
 import { roundTop } from './axis';
 import { bandAround, bulkOf, curve, FRACTION_AXIS, timeAxis } from './distribution';
 import { runLook } from './look';
-import type { Chart } from './plot';
+import type { Chart, Source } from './plot';
 import { rowsFigure } from './rowsFigure';
 
 /** Builds a chart of the downtime CDFs of several runs, each with its 95% confidence band. */
 export function comparedFigure(
-  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'label' | 'trials' | 'steps' | 'bandHalfWidth'>[],
+  runs: readonly (Source &
+    Pick<ComparedRun, 'runId' | 'name' | 'label' | 'trials' | 'steps' | 'bandHalfWidth'>)[],
 ): Chart {
   const x = timeAxis(
     'downtime',
@@ -18,7 +19,8 @@ export function comparedFigure(
   return {
     title: 'Downtime',
     about: 'cumulative distribution, with 95% bands',
-    description: `Downtime distribution of ${runs.map(({ name, trials }) => `${name} (${plural(trials, 'trial')})`).join(', ')}.`,
+    sources: () => runs,
+    description: `Downtime distribution of ${runs.map(({ label, trials }) => `${label} (${plural(trials, 'trial')})`).join(', ')}.`,
     height: 340,
     x,
     y: FRACTION_AXIS,
@@ -35,13 +37,14 @@ export function comparedFigure(
       rows: runs.flatMap(({ name, runId, steps, bandHalfWidth }) =>
         steps.map((step) => [name, runId, step.x, step.y, bandHalfWidth]),
       ),
+      tested: runs.flatMap((run) => run.steps.map(() => run)),
     }),
   };
 }
 
 /** Builds a chart of the split-vote rates of several runs, each with its 95% confidence interval. */
 export function splitRatesFigure(
-  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'label' | 'splitVoteRate'>[],
+  runs: readonly (Source & Pick<ComparedRun, 'runId' | 'name' | 'label' | 'splitVoteRate'>)[],
 ): Chart {
   const rates = runs.map(({ splitVoteRate, ...run }) => ({
     ...run,
@@ -52,7 +55,8 @@ export function splitRatesFigure(
   return {
     title: 'Split votes',
     about: 'with 95% CIs',
-    description: `Split-vote rates: ${runs.map(({ name, splitVoteRate }) => `${name} ${rate(splitVoteRate)}`).join('; ')}.`,
+    sources: () => runs,
+    description: `Split-vote rates: ${runs.map(({ label, splitVoteRate }) => `${label} ${rate(splitVoteRate)}`).join('; ')}.`,
     x: { label: 'split-vote rate', min: 0, max: Math.min(1, roundTop(highest)), tick: percentTick },
     ...rowsFigure(
       rates.map((run, i) => ({
@@ -79,6 +83,7 @@ export function splitRatesFigure(
         low,
         high,
       ]),
+      tested: runs,
     }),
   };
 }

@@ -1,6 +1,8 @@
 import { count, duration, percent } from '../basics/format';
 import { shareAt, type Histogram, type Step } from '../basics/histogram';
+import type { Tested } from '../settings/columns';
 import type { ChartData } from './plot';
+import { testedRows } from './testedRows';
 
 export interface Bins extends Pick<Histogram, 'start' | 'width'> {
   /** Each bin's share of all trials, including the capped ones. */
@@ -12,6 +14,7 @@ export interface Bins extends Pick<Histogram, 'start' | 'width'> {
 export interface Distribution {
   readonly name: string;
   readonly steps: readonly Step[];
+  readonly tested: Tested | undefined;
   /** The bins that the chart draws, if any. */
   readonly bins?: Bins;
 }
@@ -26,24 +29,19 @@ export function edgeOf({ start, width }: Pick<Histogram, 'start' | 'width'>, bin
  * a row at 0. The bins have a `curve` of their own, so that a script that selects a curve gets only its steps.
  */
 export function distributionData(curves: readonly Distribution[]): ChartData {
-  const stepRows = curves.flatMap(({ name, steps }) => {
+  const stepRows = curves.flatMap(({ name, steps, tested }) => {
     const origin = name === 'manual' ? [] : steps.slice(0, 1).map(({ x }) => ({ x, y: 0 }));
-    return [...origin, ...steps].map(({ x, y }) => [name, x, y, null, null, null, null]);
+    return [...origin, ...steps].map(({ x, y }) => ({
+      fields: [name, x, y, null, null, null, null],
+      tested,
+    }));
   });
   const binRows = curves.flatMap(
-    ({ name, steps, bins }) =>
+    ({ name, steps, bins, tested }) =>
       bins?.shares.map((share, bin) => {
         const [fromMs, toMs] = [edgeOf(bins, bin), edgeOf(bins, bin + 1)];
-        const trials = bins.counts?.[bin] ?? null;
-        return [
-          `${name} bins`,
-          toMs,
-          shareAt(steps, toMs),
-          fromMs,
-          toMs,
-          Number(share.toPrecision(12)),
-          trials,
-        ];
+        const ofBin = [fromMs, toMs, Number(share.toPrecision(12)), bins.counts?.[bin] ?? null];
+        return { fields: [`${name} bins`, toMs, shareAt(steps, toMs), ...ofBin], tested };
       }) ?? [],
   );
   return {
@@ -56,6 +54,6 @@ export function distributionData(curves: readonly Distribution[]): ChartData {
       bin_share: percent,
       bin_trials: count,
     },
-    rows: [...stepRows, ...binRows],
+    ...testedRows([...stepRows, ...binRows]),
   };
 }

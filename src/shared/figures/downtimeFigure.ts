@@ -1,6 +1,8 @@
 import { capitalised, count, duration, plural } from '../basics/format';
 import { ecdf } from '../basics/histogram';
 import type { DowntimeSpread } from '../results/spread';
+import type { Tested } from '../settings/columns';
+import { predictionBeside } from '../pools/setup';
 import { bandAround, bulkOf, curve, FRACTION_AXIS, timeAxis } from './distribution';
 import { distributionData } from './distributionData';
 import type { Chart } from './plot';
@@ -8,6 +10,8 @@ import type { Chart } from './plot';
 export interface DowntimeFigure {
   /** The name of `spread` in the legend. */
   readonly name: string;
+  /** The settings of the run. Absent for a cluster outside the lab. */
+  readonly tested?: Tested | undefined;
   /** The measured downtime distribution. The axis ends with its histogram, which may omit the far tail. */
   readonly spread: DowntimeSpread;
   /** Predicted downtimes in ascending order. */
@@ -23,7 +27,7 @@ export interface DowntimeFigure {
 export const PREDICTED_STEPS = 240;
 
 export function downtimeFigure(figure: DowntimeFigure): Chart {
-  const { name, spread, predictedMs = [], bandHalfWidth, includedMs = [] } = figure;
+  const { name, tested, spread, predictedMs = [], bandHalfWidth, includedMs = [] } = figure;
   const { time, counted } = figure.words ?? { time: 'downtime', counted: 'trial' };
   const { start = 0, width = 0, counts = [] } = spread.bins ?? {};
   const predicted = ecdf(predictedMs, PREDICTED_STEPS);
@@ -33,9 +37,14 @@ export function downtimeFigure(figure: DowntimeFigure): Chart {
   const share = { onRight: true, width: 1.4 };
   const measured = curve(spread.steps, x, { ...share, name, colour: 'accent', width: 2 });
   const bars = counts.map((y, i) => ({ x: start + (i + 0.5) * width, y }));
+  const prediction = tested && predicted.length > 0 ? predictionBeside(tested) : undefined;
   return {
     title: capitalised(time),
-    about: plural(spread.trials, counted),
+    about: tested ? '' : plural(spread.trials, counted),
+    sources: () => [
+      ...(tested ? [{ ...tested, trials: spread.trials }] : []),
+      ...(prediction ? [prediction] : []),
+    ],
     description: `${capitalised(time)} of ${plural(spread.trials, counted)}: histogram and distribution from ${duration(x.min)} to ${duration(x.max)}.`,
     height: 320,
     x,
@@ -59,10 +68,11 @@ export function downtimeFigure(figure: DowntimeFigure): Chart {
       distributionData([
         {
           name,
+          tested,
           steps: spread.steps,
           bins: { start, width, counts, shares: counts.map((n) => n / spread.trials) },
         },
-        { name: 'predicted', steps: predicted },
+        { name: 'predicted', tested: prediction, steps: predicted },
       ]),
   };
 }

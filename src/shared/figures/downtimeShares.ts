@@ -1,6 +1,7 @@
 import { duration, percent, percentTick, plural } from '../basics/format';
 import { ecdf, niceStep, type Histogram, type Step } from '../basics/histogram';
 import { hasEveryTrial, type DowntimeSpread } from '../results/spread';
+import type { Tested } from '../settings/columns';
 import { TAIL, timeAxis } from './distribution';
 import { distributionData, type Bins, type Distribution } from './distributionData';
 import { PREDICTED_STEPS } from './downtimeFigure';
@@ -11,6 +12,8 @@ import type { Point } from './svg';
 interface NamedSpread {
   readonly name: string;
   readonly spread: DowntimeSpread;
+  /** The settings of the trials, if there are any. */
+  readonly tested: Tested | undefined;
 }
 
 interface RangeSpread extends NamedSpread {
@@ -22,11 +25,14 @@ export interface DowntimeShares extends RangeSpread {
   readonly rival: RangeSpread | null;
   /** Predicted downtimes of `name`, in ascending order. They are drawn unless two measured distributions are. */
   readonly predictedMs: readonly number[];
-  readonly pinned: readonly NamedSpread[];
+  readonly prediction: Tested;
+  /** The pinned runs. The legend has their labels, and the data their names. */
+  readonly pinned: readonly (NamedSpread & { readonly label: string })[];
   /** Downtimes of manual elections, which are marked along the axis and not counted in the bars. */
   readonly manualMs: readonly number[];
   /** The name of the range that the manual elections had. */
   readonly manualRange: string;
+  readonly manual: Tested;
 }
 
 const MOST_BINS = 28;
@@ -37,7 +43,7 @@ const FIRST_PINNED_LOOK = 1;
 
 /** Overlays histograms of downtime with common bins, each as shares of its own trials. Also returns those bins. */
 export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart; readonly bins: Histogram } {
-  const { name, colour, spread, rival, pinned } = figure;
+  const { name, colour, spread, tested, rival, prediction, pinned } = figure;
   const predictedName = `${name}, predicted`;
   const manualMs = figure.manualMs.toSorted((a, b) => a - b);
   const rivalSteps = rival?.spread.steps ?? [];
@@ -47,7 +53,7 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
     { name, steps: spread.steps },
     { name: rival?.name ?? '', steps: rivalSteps },
     { name: predictedName, steps: predicted },
-    ...pinned.map((run) => ({ name: run.name, steps: run.spread.steps })),
+    ...pinned.map((run) => ({ name: run.label, steps: run.spread.steps })),
   ];
   const all = series.map(({ steps }) => steps);
   const ends = all.flatMap((steps) =>
@@ -93,12 +99,24 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
     const { steps, trials } = one.spread;
     const bins = binsOf(steps);
     const counts = bins.shares.map((share) => Math.round(share * trials));
-    return { name: one.name, steps, bins: hasEveryTrial(one.spread) ? { ...bins, counts } : bins };
+    return {
+      name: one.name,
+      tested: one.tested,
+      steps,
+      bins: hasEveryTrial(one.spread) ? { ...bins, counts } : bins,
+    };
   };
   const names = isComparison ? `${name} and ${rival?.name ?? ''}` : name;
   const chart: Chart = {
     title: 'Downtime',
-    about: `${name}: ${plural(spread.trials, 'trial')}${isComparison ? `; ${rival?.name ?? ''}: ${plural(rival?.spread.trials ?? 0, 'trial')}` : ''}`,
+    about: '',
+    sources: () => {
+      const measured = [figure, ...(rival ? [rival] : []), ...pinned].flatMap((one) =>
+        one.tested && one.spread.trials > 0 ? { ...one.tested, trials: one.spread.trials } : [],
+      );
+      const drawn = predicted.length > 0 ? [...measured, prediction] : measured;
+      return drawn.length > 0 ? drawn : [figure.manual];
+    },
     description: `Downtime of ${names}: histogram from ${duration(axis.min)} to ${duration(axis.max)}.`,
     height: 320,
     x: axis,
@@ -114,7 +132,7 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       outline(rivalSteps, { name: `${rival?.name ?? ''}, measured`, colour: rival?.colour ?? colour }),
       outline(predicted, { name: predictedName, colour, dash: [4, 3] }),
       ...pinned.map((run, i) =>
-        outline(run.spread.steps, { name: run.name, ...runLook(FIRST_PINNED_LOOK + i) }),
+        outline(run.spread.steps, { name: run.label, ...runLook(FIRST_PINNED_LOOK + i) }),
       ),
       marks(
         `${figure.manualRange}, ${plural(manualMs.length, 'manual election')}`,
@@ -137,10 +155,15 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
     },
     data: () =>
       distributionData([
-        binned({ name: 'measured', spread }),
+        binned({ name: 'measured', spread, tested }),
         ...(rival === null ? [] : [binned(rival)]),
-        { name: 'predicted', steps: ecdf(figure.predictedMs, PREDICTED_STEPS), bins: binsOf(predicted) },
-        { name: 'manual', steps: ecdf(manualMs, Infinity) },
+        {
+          name: 'predicted',
+          tested: prediction,
+          steps: ecdf(figure.predictedMs, PREDICTED_STEPS),
+          bins: binsOf(predicted),
+        },
+        { name: 'manual', tested: figure.manual, steps: ecdf(manualMs, Infinity) },
         ...pinned.map(binned),
       ]),
   };

@@ -2,9 +2,12 @@ import { count, duration, percent, rangeInWords } from '../basics/format';
 import type { Step } from '../basics/histogram';
 import { FIGURE_16_LINES, QUANTILES, type Figure16Line } from '../reference/figure16';
 import type { ReproducedLine } from '../reference/reference';
+import { figure16Source } from '../reference/experiments';
+import type { Tested } from '../settings/columns';
 import { FRACTION_AXIS } from './distribution';
 import { seriesLook } from './look';
 import type { Chart, Layer } from './plot';
+import { testedRows } from './testedRows';
 
 /** The two panels of Figure 16 in the Raft paper. The 150–300 ms line appears in both. */
 export const FIGURE_16_PANELS = [
@@ -53,6 +56,7 @@ export function figure16Figure(
   return {
     title,
     about,
+    sources: () => lines.flatMap(({ own }) => (own ? figure16Source(own.comparison) : [])),
     description: `${title}. ${medians.join('; ')}.`,
     height: 340,
     x: {
@@ -70,10 +74,16 @@ export function figure16Figure(
         downtime_ms: duration,
         share_at_or_below: percent,
       },
-      rows: lines.flatMap(({ line, own }) => [
-        ...publishedPoints(line).map(({ x, y }) => [rangeInWords(line), 'published', x, y]),
-        ...(own?.steps ?? []).map(({ x, y }) => [rangeInWords(line), 'ours', x, y]),
-      ]),
+      ...testedRows(
+        lines.flatMap(({ line, own }) => {
+          const rowsOf = (source: string, steps: readonly Step[], tested?: Tested) =>
+            steps.map(({ x, y }) => ({ fields: [rangeInWords(line), source, x, y], tested }));
+          return [
+            ...rowsOf('published', publishedPoints(line)),
+            ...(own ? rowsOf('ours', own.steps, figure16Source(own.comparison)) : []),
+          ];
+        }),
+      ),
     }),
   };
 }

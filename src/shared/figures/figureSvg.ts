@@ -1,20 +1,21 @@
-import { inRoom } from '../basics/characters';
 import { FONT, ink } from './look';
 import { mapSvg } from './mapSvg';
 import type { Chart, Figure } from './plot';
 import { plotSvg } from './plotSvg';
-import { element, shifted, svgText } from './svg';
-import { CHARACTER_PX, text, TEXT_PX } from './text';
+import { element, shifted, svgText, type Drawing } from './svg';
+import { linesOf, text, TEXT_PX } from './text';
+import { captionOf } from './caption';
 
 const WIDTH = 720;
-const HEADING_PX = 52;
 const MARGIN_PX = 16;
-const TITLE_CHARACTER_PX = 8.2;
+/** The width of a character and the height of a line, px. The widths have room for a wider font than the intended one. */
+const TITLE = { character: 9.4, line: 20 } as const;
+const CAPTION = { character: 6.3, line: 16 } as const;
 /** Layout of an exported heat map: px per row of cells, px for labels and the legend, and panels per row. */
 const MAP = { row: 36, around: 130, panelsAcross: 3 } as const;
 
 /** Renders a figure as a standalone SVG on white. Reports omit `heading`, because they add a caption. */
-export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about'>): string {
+export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about' | 'sources'>): string {
   const drawing =
     'panels' in figure
       ? mapSvg(figure, {
@@ -26,26 +27,33 @@ export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about
       : 'draw' in figure
         ? figure.draw(WIDTH)
         : plotSvg(figure, WIDTH);
-  const top = heading === undefined ? 0 : HEADING_PX;
-  const size = { width: Math.max(WIDTH, drawing.width), height: top + drawing.height };
-  const room = size.width - 2 * MARGIN_PX;
+  const width = Math.max(WIDTH, drawing.width);
+  const above = heading && headingSvg(heading.title, captionOf(heading), width - 2 * MARGIN_PX);
+  const top = above?.height ?? 0;
+  const size = { width, height: top + drawing.height };
   const font = { 'font-family': FONT, 'font-size': TEXT_PX, 'font-variant-numeric': 'tabular-nums' };
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return svgText(
     element('svg', { xmlns: 'http://www.w3.org/2000/svg', viewBox, ...size, role: 'img', ...font }, [
       element('title', {}, [figure.description]),
       element('rect', { ...size, fill: ink('paper') }),
-      ...(heading === undefined
-        ? []
-        : [
-            text(inRoom(heading.title, room / TITLE_CHARACTER_PX), MARGIN_PX, 26, {
-              colour: 'ink',
-              size: 15,
-              weight: 600,
-            }),
-            text(inRoom(heading.about, room / CHARACTER_PX), MARGIN_PX, 43),
-          ]),
+      ...(above?.body ?? []),
       shifted(0, top, drawing.body),
     ]),
   );
+}
+
+function headingSvg(title: string, caption: string, room: number): Omit<Drawing, 'width'> {
+  const titleLines = linesOf(title, room / TITLE.character);
+  const captionLines = linesOf(caption, room / CAPTION.character);
+  const captionTop = 7 + titleLines.length * TITLE.line;
+  return {
+    height: captionTop + captionLines.length * CAPTION.line + 10,
+    body: [
+      ...titleLines.map((line, at) =>
+        text(line, MARGIN_PX, 6 + (at + 1) * TITLE.line, { colour: 'ink', size: 15, weight: 600 }),
+      ),
+      ...captionLines.map((line, at) => text(line, MARGIN_PX, captionTop + (at + 1) * CAPTION.line)),
+    ],
+  };
 }

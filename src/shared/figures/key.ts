@@ -1,8 +1,7 @@
-import { inRoom } from '../basics/characters';
 import { layerSvg } from './layerSvg';
 import type { Layer, Plot } from './plot';
 import { shifted, type SvgElement } from './svg';
-import { CHARACTER_PX, text } from './text';
+import { CHARACTER_PX, linesOf, text } from './text';
 
 export interface KeyEntry {
   readonly name: string;
@@ -13,7 +12,8 @@ export interface KeyEntry {
 export const SWATCH = { width: 20, height: 10 } as const;
 export const ROW_PX = 18;
 const GAP_PX = 16;
-const MOST_CHARACTERS = 56;
+/** Distance from the start of an entry to its name. */
+const NAME_PX = SWATCH.width + 6;
 
 /** Builds a plot's legend, with one entry per distinct name among the non-empty layers. */
 export function keyOf({ layers }: Plot): KeyEntry[] {
@@ -58,11 +58,12 @@ export function keySvg(
 ): { readonly height: number; readonly body: readonly SvgElement[] } {
   let [x, rows] = [Infinity, 0];
   const body = key.map((entry) => {
-    const name = inRoom(entry.name, MOST_CHARACTERS);
-    const width = SWATCH.width + 6 + name.length * CHARACTER_PX;
+    const lines = linesOf(entry.name, (widthPx - NAME_PX) / CHARACTER_PX);
+    const width = lines.length > 1 ? Infinity : NAME_PX + entry.name.length * CHARACTER_PX;
     if (x + width > widthPx) [x, rows] = [0, rows + 1];
-    const placed = shifted(x, (rows - 1) * ROW_PX, [...entry.swatch, text(name, SWATCH.width + 6, 9)]);
-    x += width + GAP_PX;
+    const name = lines.map((line, at) => text(line, NAME_PX, 9 + at * ROW_PX));
+    const placed = shifted(x, (rows - 1) * ROW_PX, [...entry.swatch, ...name]);
+    [x, rows] = [x + width + GAP_PX, rows + lines.length - 1];
     return placed;
   });
   return { height: rows * ROW_PX, body };

@@ -8,6 +8,7 @@ import type { MapPlot } from './plot';
 import { element, shifted, type Drawing, type SvgElement } from './svg';
 import { CHARACTER_PX, text } from './text';
 
+/** On screen, a longer label is cut off, since each cell names its own settings there. */
 const MOST_LETTERS = 28;
 const LEGEND_LEFT_PX = 24;
 const LEGEND_PX = 620;
@@ -21,7 +22,9 @@ const AXIS_NAME = { anchor: 'middle', weight: 540 } as const;
  */
 export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, tabStop?: number): Drawing {
   const { columns, panels } = map;
-  const rowValues = map.rows.values.map((value) => inRoom(value, MOST_LETTERS));
+  const isGrid = tabStop !== undefined;
+  const mostLetters = isGrid ? MOST_LETTERS : Infinity;
+  const rowValues = map.rows.values.map((value) => inRoom(value, mostLetters));
   const legend = legendSvg(map, Math.min(LEGEND_PX, room.width - LEGEND_LEFT_PX));
   const spec = {
     width: room.width,
@@ -36,7 +39,7 @@ export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, ta
   const columnLetters = longest(columns.values);
   const isUpright = columns.isNamed === true && labelStep(level.cellWidth, columnLetters) > 1;
   const layout = isUpright
-    ? mapLayout({ ...spec, uprightLetters: Math.min(MOST_LETTERS, columnLetters) })
+    ? mapLayout({ ...spec, uprightLetters: Math.min(mostLetters, columnLetters) })
     : level;
   const { cellWidth, cellHeight, panelWidth, panelHeight, left, bottom } = layout;
   const hasText = fits(
@@ -56,13 +59,12 @@ export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, ta
     ...columns.values.flatMap((value, column) => {
       const x = xOf(column) + cellWidth / 2;
       if (isUpright)
-        return text(inRoom(value, MOST_LETTERS), x + 4, panelHeight + 6, { anchor: 'end', upright: true });
+        return text(inRoom(value, mostLetters), x + 4, panelHeight + 6, { anchor: 'end', upright: true });
       return column % columnStep === 0 ? text(value, x, panelHeight + 14, { anchor: 'middle' }) : [];
     }),
     text(columns.label, panelWidth / 2, panelHeight + bottom - 6, AXIS_NAME),
   ];
   const margin = Math.max(0, Math.floor((room.width - layout.width) / 2));
-  const isGrid = tabStop !== undefined;
   const body = panels.map(({ title, cells }, i) => {
     const { x = 0, y = 0, first = false, last = false } = layout.panels[i] ?? {};
     const rows = cells.map((ofRow, row) =>

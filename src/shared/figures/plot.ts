@@ -1,4 +1,5 @@
 import type { CsvValue } from '../basics/csv';
+import type { Tested } from '../settings/columns';
 import type { Axis } from './axis';
 import type { CellLook } from './cells';
 import type { DotLook } from './dots';
@@ -109,6 +110,14 @@ export interface ChartData {
   /** The CSV column names, each with the function that formats its numbers on screen. */
   readonly columns: Readonly<Record<string, (value: number) => string>>;
   readonly rows: readonly (readonly CsvValue[])[];
+  /** The settings of each row. Absent if the data is from a cluster outside the lab. */
+  readonly tested?: readonly (Tested | undefined)[];
+}
+
+/** The settings behind a part of a chart. */
+export interface Source extends Tested {
+  /** Absent for a prediction, and for what happened on the live cluster. */
+  readonly trials?: number;
 }
 
 export interface ChartTable {
@@ -118,8 +127,9 @@ export interface ChartTable {
 
 export type Chart<Drawn extends Figure = Plot> = Drawn & {
   readonly title: string;
-  /** The subtitle shown in an exported image. */
+  /** The subtitle. In an exported image it starts the caption, which goes on with `sources`. */
   readonly about: string;
+  readonly sources: () => readonly Source[];
   readonly data: () => ChartData;
   /** If true, the on-screen data table samples the named layers instead of listing the rows of `data`. */
   readonly isSampled?: boolean;

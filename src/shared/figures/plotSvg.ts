@@ -4,7 +4,7 @@ import { layerSvg } from './layerSvg';
 import { ink, type ColourName } from './look';
 import type { Plot } from './plot';
 import { element, shifted, type Drawing, type SvgElement } from './svg';
-import { CHARACTER_PX, text } from './text';
+import { CHARACTER_PX, LINE_HEIGHT_PX, text, tickLines } from './text';
 
 const EDGES = { left: 58, right: 18, rightAxis: 54, top: 10, bottom: 44 } as const;
 /** Width reserved for the y-axis title, including its padding. */
@@ -15,7 +15,10 @@ const OVERHANG_PX = 5;
 /** Renders a plot with its legend above it. A legend of several rows makes the drawing taller. */
 export function plotSvg(plot: Plot, width: number): Drawing {
   const { x: xAxis, y: yAxis, right: rightAxis, layers } = plot;
-  const longest = Math.max(0, ...ticksOf(yAxis).map((value) => yAxis.tick(value).length));
+  const longest = Math.max(
+    0,
+    ...ticksOf(yAxis).flatMap((value) => tickLines(yAxis.tick(value)).map(({ length }) => length)),
+  );
   const left = Math.max(EDGES.left, LABEL_PX + longest * CHARACTER_PX);
   const key = keySvg(keyOf(plot), width - left);
   const height = plot.height + Math.max(0, key.height - ROW_PX);
@@ -33,7 +36,9 @@ export function plotSvg(plot: Plot, width: number): Drawing {
     shifted(left, EDGES.top - 2, key.body),
     ...ticksOf(yAxis).flatMap((value) => [
       rule(`M${left} ${y(value)}H${right}`, 'line'),
-      text(yAxis.tick(value), left - 8, y(value) + 4, { anchor: 'end' }),
+      ...tickLines(yAxis.tick(value)).map((line, at, { length }) =>
+        text(line, left - 8, y(value) + 4 + (at - (length - 1) / 2) * LINE_HEIGHT_PX, { anchor: 'end' }),
+      ),
     ]),
     clipped(drawn, left, top, right, bottom),
     rule(`M${left} ${bottom}H${right}`, 'axis'),

@@ -1,5 +1,5 @@
-import { inRoom } from '../basics/characters';
 import type { Layer, Plot } from './plot';
+import { LINE_HEIGHT_PX, tickLines } from './text';
 
 /** A labelled estimate with its confidence interval. Null values are unknown. */
 export interface FigureRow {
@@ -12,19 +12,19 @@ export interface FigureRow {
 
 const ROW_PX = 34;
 const AROUND_PX = 74;
-const MOST_CHARACTERS = 34;
 
 /** Builds a plot of estimates and their intervals, one per row. The i-th row from the top has the y value −i. */
 export function rowsFigure(rows: readonly FigureRow[]): Pick<Plot, 'height' | 'y' | 'layers'> {
+  const lines = Math.max(1, ...rows.map(({ label }) => tickLines(label).length));
   return {
-    height: AROUND_PX + rows.length * ROW_PX,
+    height: AROUND_PX + rows.length * Math.max(ROW_PX, (lines + 0.5) * LINE_HEIGHT_PX),
     y: {
       label: '',
       min: 0.4 - rows.length,
       max: 0.6,
       at: rows.map((_, i) => -i).reverse(),
       isNamed: true,
-      tick: (y) => inRoom(rows[Math.abs(y)]?.label ?? '', MOST_CHARACTERS),
+      tick: (y) => rows[Math.abs(y)]?.label ?? '',
     },
     layers: rows.flatMap(({ look, value, low, high }, i): Layer[] => [
       {

@@ -1,11 +1,14 @@
 import type { Proportion } from '../basics/estimates';
 import { count, percent, percentTick, plural, rate } from '../basics/format';
 import { niceStep, thin } from '../basics/histogram';
+import type { Tested } from '../settings/columns';
 import type { Chart } from './plot';
 
 export interface SplitRateFigure {
   /** The name of `rates` in the legend. */
   readonly name: string;
+  /** The settings of the run. */
+  readonly tested: Tested;
   /** The cumulative split-vote rate at increasing numbers of trials. */
   readonly rates: readonly Proportion[];
   readonly trials: number;
@@ -20,7 +23,7 @@ const POINTS = 300;
 
 /** Builds a chart of the cumulative split-vote rate by number of trials, with its 95% Wilson interval. */
 export function splitRateFigure(figure: SplitRateFigure): Chart {
-  const { name, rates, predicted, predictedName = 'predicted', before = [] } = figure;
+  const { name, tested, rates, predicted, predictedName = 'predicted', before = [] } = figure;
   const last = rates.findLast(({ n }) => n > 0);
   const end = Math.max(figure.trials, 1);
   const pointsOf = (all: readonly Proportion[]) =>
@@ -34,6 +37,7 @@ export function splitRateFigure(figure: SplitRateFigure): Chart {
   return {
     title: 'Split votes',
     about: last === undefined ? '' : rate(last),
+    sources: () => [{ ...tested, trials: last?.n ?? 0 }],
     description:
       last === undefined
         ? 'Split-vote rate: nothing measured yet.'
@@ -57,6 +61,7 @@ export function splitRateFigure(figure: SplitRateFigure): Chart {
     data: () => ({
       columns: { trials: count, split: count, split_vote_rate: percent, low_95: percent, high_95: percent },
       rows: rates.map(({ n, successes, value, low, high }) => [n, successes, value, low, high]),
+      tested: rates.map(() => tested),
     }),
   };
 }

@@ -8,15 +8,16 @@ import type { KneeLook } from '../sweep/kneeLook';
 import { axisLook, axisTitle, failedUntried, readingsOf, type AxisLook } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
 import type { SweepCell } from '../sweep/sweepData';
+import { cellExperiments } from '../sweep/grid';
 import { roundTop } from './axis';
 import type { CellLook } from './cells';
 import { inkOnMap, mapColour } from './mapColours';
 import { placeOf, scaleOf, ticksOf } from './mapScale';
-import type { Chart, ChartData, Layer, MapAxis, MapPlot, Plot } from './plot';
+import type { Chart, ChartData, Layer, MapAxis, MapPlot, Plot, Source } from './plot';
 
 export interface SweepFigure {
   readonly name: string;
-  readonly sweep: Pick<Sweep, 'axes'>;
+  readonly sweep: Sweep;
   /** The sweep's cells, indexed by cell number. Null for a cell without trials. */
   readonly cells: readonly (SweepCell | null)[];
   readonly arrangement: Arrangement;
@@ -47,6 +48,7 @@ export function sweepFigure(figure: SweepFigure): Chart<Plot | MapPlot> {
     ...(arrangement.rows === null ? sweepLine(figure, axes[0] ?? NO_AXIS) : sweepMap(figure, axes)),
     title: `${name} · ${metric.name}`,
     about: knee.sentence,
+    sources: () => cells.flatMap((cell) => sourceOf(sweep, cell) ?? []),
     description: `${metric.name} over ${axes.map(axisTitle).join(' and ')}: ${tried} of ${plural(cells.length, 'cell')} have trials.`,
     data: () => sweepData(figure),
   };
@@ -172,6 +174,11 @@ function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<P
   };
 }
 
+function sourceOf(sweep: Sweep, cell: SweepCell | null): Source | undefined {
+  const experiment = cell && cellExperiments(sweep)[cell.cell];
+  return experiment ? { experiment, trials: cell.summary.trials } : undefined;
+}
+
 function sweepData({ sweep, cells, metric, knee }: SweepFigure): ChartData {
   const words = (value: number) => shortWords(metric, value);
   return {
@@ -190,5 +197,6 @@ function sweepData({ sweep, cells, metric, knee }: SweepFigure): ChartData {
         [...cell.values.map(withDelayLabels), cell.summary.trials, value, low, high, knee.cells.has(id)],
       ];
     }),
+    tested: cells.filter((cell) => cell !== null).map((cell) => sourceOf(sweep, cell)),
   };
 }

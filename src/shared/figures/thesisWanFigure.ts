@@ -1,7 +1,9 @@
 import { count, duration } from '../basics/format';
 import { THESIS_WAN_SETTINGS, THESIS_WAN_TOLERANCE, type ThesisWanComparison } from '../reference/reference';
+import { thesisWanSource } from '../reference/experiments';
 import type { Chart } from './plot';
 import { rowsFigure } from './rowsFigure';
+import { testedRows } from './testedRows';
 
 export const FAILED = ['none failed', 'one failed', 'two failed'] as const;
 
@@ -26,6 +28,7 @@ export function thesisWanFigure(ours: readonly (ThesisWanComparison | null)[]): 
     title: 'Mean time to elect a leader',
     about:
       'Five servers over a wide area: one way 30–40 ms, timeouts 300–600 ms (Ongaro’s thesis, chapter 9)',
+    sources: () => ours.flatMap((own) => (own ? thesisWanSource(own) : [])),
     description: `Mean time to elect. ${rows.map((row) => `${row.label}: published ${duration(row.publishedMeanMs)}, ours ${duration(row.value)}`).join('; ')}.`,
     x: { label: 'mean time to elect, ms', min: 400, max: 680, tick: count, ticks: 7 },
     layers: [
@@ -41,10 +44,15 @@ export function thesisWanFigure(ours: readonly (ThesisWanComparison | null)[]): 
         low_95_ms: duration,
         high_95_ms: duration,
       },
-      rows: rows.flatMap(({ failed, publishedMeanMs, value, low, high }) => [
-        [failed, 'published', publishedMeanMs, null, null],
-        ...(value === null ? [] : [[failed, 'ours', value, low, high]]),
-      ]),
+      ...testedRows(
+        rows.flatMap(({ failed, publishedMeanMs, value, low, high }, i) => {
+          const own = ours[i];
+          return [
+            { fields: [failed, 'published', publishedMeanMs, null, null], tested: undefined },
+            ...(own ? [{ fields: [failed, 'ours', value, low, high], tested: thesisWanSource(own) }] : []),
+          ];
+        }),
+      ),
     }),
   };
 }

@@ -2,6 +2,7 @@ import { count, duration, percent, perDay, rangeInWords } from '../basics/format
 import {
   GOAL_NAMES,
   goalsInForce,
+  timingAt,
   valueOf,
   type AdviceGoal,
   type AdvicePoint,
@@ -13,8 +14,12 @@ import { failureCasesInWords } from '../predict/failureCase';
 import type { TradeOff, TradePoint } from '../predict/tradeOff';
 import { SYSTEMS } from '../systems';
 import { timedFailureOf } from '../systems/system';
+import { same } from '../basics/same';
+import { ASSUMED_STALLS } from '../cluster/machineSettings';
+import { describeAdvised } from '../predict/adviceEnvironment';
+import { NO_FAULTS, testedByPrediction } from '../pools/setup';
 import { roundTop, ticksOf, type Axis } from './axis';
-import type { Chart, Layer, Plot } from './plot';
+import type { Chart, Layer, Plot, Source } from './plot';
 
 /** The span of the rate's axis, which grows to hold the goal and a higher marked rate. Lower rates are drawn on its floor. */
 const RATES_PER_DAY = { lowest: 0.001, highest: 1000 } as const;
@@ -28,11 +33,13 @@ export function tradeOffFigure(
 ): Chart<Plot & { readonly beneath: Plot }> {
   const goal = goalsInForce(request);
   const marked = markedOf(tradeOff).map(({ name, point }) => `${name}: ${outlookInWords(point).join(', ')}.`);
+  const sources = () => pointsOf(tradeOff).map((point) => sourceOf(request, point));
   return {
     ...spuriousPanel(tradeOff, request),
     beneath: downtimePanel(tradeOff, request),
     title: 'Trade-off',
     about: 'predicted, with all times scaled like the timeout',
+    sources,
     description: `Spurious elections per day and p99 downtime by election timeout. ${marked.join(' ')}`,
     data: () => ({
       columns: {
@@ -53,7 +60,18 @@ export function tradeOffFigure(
         const predicted = [outlook.p99DowntimeMs, outlook.splitVotes, outlook.spurious.perDay];
         return [...range, ...predicted, feasible, missOf(goal, point), timeoutMs, words];
       }),
+      tested: sources(),
     }),
+  };
+}
+
+function sourceOf(request: AdviceRequest, point: TradePoint): Source {
+  const { stalls, writesPerSecond = null } = request.environment;
+  const stated = { stalls: same(stalls, ASSUMED_STALLS) ? null : stalls, writesPerSecond };
+  const settings = { ...describeAdvised(request), ...timingAt(point, point), ...stated };
+  return {
+    ...testedByPrediction({ settings, system: undefined, own: NO_FAULTS }),
+    predictedSystem: request.system,
   };
 }
 

@@ -54,7 +54,12 @@ export function testedOnLive(setup: Setup): Tested {
 
 /** Returns the settings behind the prediction for a setup. */
 export function testedByPrediction(setup: Setup): Tested {
-  return { experiment: predictedExperimentOf(setup), unknownSettings: OF_TRIALS, isPredicted: true };
+  return predictionBeside({ experiment: predictedExperimentOf(setup) });
+}
+
+/** Returns the settings behind the prediction that a run is compared with. */
+export function predictionBeside({ experiment, unknownSettings = [] }: Tested): Tested {
+  return { experiment, unknownSettings: [...unknownSettings, ...OF_TRIALS], isPredicted: true };
 }
 
 /** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */

@@ -1,7 +1,8 @@
+import type { Timing } from '../cluster/settings';
 import type { AdvicePoint } from './advice';
 import type { FailureCase } from './failureCase';
 
-export interface TradePoint extends AdvicePoint {
+export interface TradePoint extends AdvicePoint, Pick<Timing, 'preVote' | 'checkQuorum'> {
   /** The election timeout as a system's configuration states it, or the minimum of a generic range. */
   readonly timeoutMs: number;
   /** The setting in one line, such as "election-timeout 1000 ms, heartbeat-interval 100 ms". */

@@ -3,7 +3,9 @@ import { DEFAULT_SETTINGS } from '../cluster/settings';
 import { IDEAL, type Environment } from '../experiment/environment';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import type { Engine } from '../experiment/fields';
+import type { Tested } from '../settings/columns';
 import type { Figure16Line } from './figure16';
+import type { Figure16Comparison, ThesisWanComparison } from './reference';
 
 /** This file builds the experiments that reproduce published results. */
 
@@ -84,4 +86,22 @@ export function thesisWanExperiment(failed: number, elections: number, seed: num
     seed,
     trialCapMs: 3_600_000,
   });
+}
+
+/** The seed is not among the settings that a chart or a table names. */
+const ANY_SEED = 1;
+
+export function figure16Source({
+  line,
+  engine,
+  trials,
+}: Figure16Comparison): Tested & { readonly trials: number } {
+  return { experiment: figure16Experiment(line, { engine, trials, seed: ANY_SEED }), trials };
+}
+
+export function thesisWanSource({
+  failed,
+  elections,
+}: ThesisWanComparison): Tested & { readonly trials: number } {
+  return { experiment: thesisWanExperiment(failed, elections, ANY_SEED), trials: elections };
 }

@@ -1,5 +1,8 @@
+import type { CsvTable } from '../basics/csv';
+import { withSettingColumns } from '../settings/columns';
 import { STATISTICS } from './figure16';
 import type { Figure16Comparison, ThesisWanComparison } from './reference';
+import { figure16Source, thesisWanSource } from './experiments';
 
 /** This file exports comparisons with published results as CSV, one row per published value and its reproduction. */
 
@@ -16,7 +19,7 @@ const FIGURE_16_COLUMNS = [
   'relative_difference',
 ];
 
-export function figure16Rows(comparisons: readonly Figure16Comparison[]): (string | number)[][] {
+export function figure16Csv(comparisons: readonly Figure16Comparison[]): CsvTable {
   const rows = comparisons.flatMap(({ line, engine, trials, clean, ours }) =>
     STATISTICS.map((statistic) => {
       const publishedMs = line.published[statistic];
@@ -35,7 +38,8 @@ export function figure16Rows(comparisons: readonly Figure16Comparison[]): (strin
       ];
     }),
   );
-  return [FIGURE_16_COLUMNS, ...rows];
+  const tested = comparisons.map(figure16Source).flatMap((source) => STATISTICS.map(() => source));
+  return withSettingColumns({ columns: FIGURE_16_COLUMNS, rows }, tested);
 }
 
 const THESIS_WAN_COLUMNS = [
@@ -49,7 +53,7 @@ const THESIS_WAN_COLUMNS = [
   'relative_difference',
 ];
 
-export function thesisWanRows(comparisons: readonly ThesisWanComparison[]): (string | number)[][] {
+export function thesisWanCsv(comparisons: readonly ThesisWanComparison[]): CsvTable {
   const rows = comparisons.map(({ failed, publishedMeanMs, elections, simulated, meanDifference }) => [
     failed,
     'mean',
@@ -60,7 +64,7 @@ export function thesisWanRows(comparisons: readonly ThesisWanComparison[]): (str
     rounded(simulated.high, 3),
     rounded(meanDifference, 6),
   ]);
-  return [THESIS_WAN_COLUMNS, ...rows];
+  return withSettingColumns({ columns: THESIS_WAN_COLUMNS, rows }, comparisons.map(thesisWanSource));
 }
 
 function rounded(value: number, digits: number): number {

@@ -5,6 +5,7 @@ import { ALL_SETTINGS, isAtAny } from '../settings/describe';
 import { inSentence, type Description } from '../settings/setting';
 import { SETTINGS } from '../settings/settings';
 import { usualSettings } from '../systems/measured';
+import { SYSTEMS } from '../systems';
 
 /** This file names results by their settings: those that all share are said once, and each is labelled with the rest. */
 
@@ -50,20 +51,29 @@ interface Part {
 
 const partsByExperiment = new WeakMap<Experiment, readonly Part[]>();
 
+const unusual = (phrase: string): Part => ({ phrase, exact: phrase, isUsual: false });
+
 /** Returns a result's part for each setting of `NAMED`. */
-function partsOf({ experiment, unknownSettings = [] }: Tested): readonly Part[] {
+function partsOf({
+  experiment,
+  unknownSettings = [],
+  isPredicted,
+  predictedSystem,
+}: Tested): readonly Part[] {
   const known = cached(partsByExperiment, experiment, () => {
     const { system } = experiment;
     const usual = system === undefined ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) };
     return NAMED.map((setting): Part => {
       const [phrase, value] = [setting.phrase(experiment), setting.read(experiment)];
       const isUsual = setting.isUsual?.(experiment) ?? value === setting.read(usual);
-      return { phrase, exact: `${phrase} ${value}`, isUsual };
+      return { phrase, exact: `${phrase} ${value}`, isUsual: isUsual && !ALWAYS.includes(setting) };
     });
   });
-  if (unknownSettings.length === 0) return known;
+  if (unknownSettings.length === 0 && isPredicted !== true) return known;
   return known.map((part, at) => {
     const { path = '', label = '' } = NAMED[at] ?? {};
+    if (path === 'engine' && isPredicted === true) return unusual('predicted');
+    if (path === 'system' && predictedSystem !== undefined) return unusual(SYSTEMS[predictedSystem].name);
     return isAtAny(path, unknownSettings)
       ? { phrase: `${inSentence(label)} unknown`, exact: '', isUsual: true }
       : part;
@@ -95,10 +105,7 @@ export function nameResults(results: readonly Tested[], omitted: readonly string
   const shared: string[] = [];
   const varied: { readonly setting: Description; readonly parts: readonly Part[] }[] = [];
   for (const [at, setting] of NAMED.entries()) {
-    const isAlways = ALWAYS.includes(setting);
-    const parts = all
-      .flatMap((own) => own[at] ?? [])
-      .map((part) => (isAlways ? { ...part, isUsual: false } : part));
+    const parts = all.flatMap((own) => own[at] ?? []);
     const [first] = parts;
     if (first === undefined || parts.every(({ isUsual }) => isUsual)) continue;
     const isOmitted = omitted.includes(setting.path);
@@ -113,9 +120,24 @@ export function nameResults(results: readonly Tested[], omitted: readonly string
   }
   const labels = results.map((_, i) => {
     const own = varied.flatMap(({ parts }) => parts[i] ?? []);
-    const unusual = own.filter(({ isUsual }) => !isUsual);
-    if (unusual.length === 0 && own.length > MOST_USUAL_NAMED) return ['otherwise default'];
-    return (unusual.length > 0 ? unusual : own).map(({ phrase }) => phrase);
+    const named = own.filter(({ isUsual }) => !isUsual);
+    if (named.length === 0 && own.length > MOST_USUAL_NAMED) return ['otherwise default'];
+    return (named.length > 0 ? named : own).map(({ phrase }) => phrase);
   });
   return { shared, labels, differing: varied.map(({ setting }) => inSentence(setting.label)) };
+}
+
+/** The settings that `assumptionsInWords` has words for, and the method. */
+const ASSUMPTION_PATHS = [
+  ...METHOD_PATHS,
+  ...[preVote, checkQuorum, SETTINGS.durability].map(({ path }) => path),
+  ...NAMED.map(({ path }) => path).filter((path) => /^(environment|conditions)\./.test(path)),
+];
+
+/** Returns phrases for what results share besides their assumptions, such as the nodes, the latency and the load. */
+export function sharedBesidesAssumptions(
+  results: readonly Tested[],
+  omitted: readonly string[] = [],
+): readonly string[] {
+  return nameResults(results, [...ASSUMPTION_PATHS, ...omitted]).shared;
 }

@@ -1,6 +1,7 @@
 import { VERSION_COLUMN, type CsvTable, type CsvValue } from '../basics/csv';
 import { cached } from '../basics/cache';
 import type { Experiment } from '../experiment/experiment';
+import type { SystemId } from '../systems';
 import { ALL_SETTINGS, isAtAny, nonDefaults } from './describe';
 import { SETTINGS } from './settings';
 
@@ -75,6 +76,8 @@ export interface Tested {
   readonly unknownSettings?: readonly string[] | undefined;
   /** Set if the figures are predicted for the experiment, and do not come from its trials. */
   readonly isPredicted?: boolean;
+  /** The system of a prediction, which may be one that no experiment can run. */
+  readonly predictedSystem?: SystemId | undefined;
 }
 
 /** Returns the setting columns that a file with these columns lacks. */
@@ -84,9 +87,10 @@ export function columnsBesides(names: readonly string[], among = SETTING_COLUMNS
 
 /** Returns a result's fields in these columns. An unknown setting has an empty field. */
 export function settingFields(columns: readonly SettingColumn[], tested: Tested): CsvValue[] {
-  const { experiment, unknownSettings = [], isPredicted = false } = tested;
+  const { experiment, unknownSettings = [], isPredicted = false, predictedSystem } = tested;
   return columns.map(({ path, of }) => {
     if (path === 'engine' && isPredicted) return 'prediction';
+    if (path === 'system' && predictedSystem !== undefined) return predictedSystem;
     return isAtAny(path, unknownSettings) ? null : of(experiment);
   });
 }
@@ -94,9 +98,12 @@ export function settingFields(columns: readonly SettingColumn[], tested: Tested)
 /**
  * Appends the settings that a table lacks. They follow the column of the version, which was last when it was released.
  *
- * @param tested the settings of each row
+ * @param tested the settings of each row. A row that no experiment of the lab made, such as a published one, has none.
  */
-export function withSettingColumns({ columns, rows }: CsvTable, tested: readonly Tested[]): CsvTable {
+export function withSettingColumns(
+  { columns, rows }: CsvTable,
+  tested: readonly (Tested | undefined)[],
+): CsvTable {
   const version = columns.includes(VERSION_COLUMN) ? [] : [VERSION_COLUMN];
   const added = columnsBesides(columns);
   const known = new Map<Tested, readonly CsvValue[]>();

@@ -24,6 +24,8 @@ const STEPS = 20;
 export function systemTradeOff({ system, judge, present, isAssumed, advised }: Finding): TradeOff {
   const pointOf = ({ setting, point }: JudgedSetting): TradePoint => ({
     ...point,
+    preVote: setting.timing.preVote,
+    checkQuorum: setting.timing.checkQuorum,
     timeoutMs: timeoutOf(setting),
     words: setting.inShort,
   });
@@ -53,9 +55,12 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
 }
 
 export function rangeTradeOff({ request, current, recommended }: Advice): TradeOff {
-  const search = new RangeSearch(rangeModel(describeAdvised(request)), goalsInForce(request), current);
+  const cluster = describeAdvised(request);
+  const search = new RangeSearch(rangeModel(cluster), goalsInForce(request), current);
   const pointOf = (point: AdvicePoint): TradePoint => ({
     ...point,
+    preVote: cluster.preVote,
+    checkQuorum: cluster.checkQuorum,
     timeoutMs: point.minMs,
     words: settingInWords(point),
   });

@@ -34,7 +34,7 @@ it('places that are set after a removal go to the voters in their order', () => 
 const latency = (text: string): Retune => ({ latency: parseDistribution(text) });
 
 it.each<[string, Retune, Retune]>([
-  ['samples with the same median', latency('empirical:1/2/3'), latency('empirical:1/2/900')],
+  ['samples with the same median', latency('empirical:1/2/3'), latency('empirical:0.5/2/3')],
   ['the share of spikes', latency('5+1.001%:100'), latency('5+1.002%:100')],
   ['loss', { loss: 0.9991 }, { loss: 0.9994 }],
   ['reads', { reads: 0.9991 }, { reads: 0.9994 }],
@@ -47,9 +47,9 @@ it.each<[string, Retune, Retune]>([
 
 it('the event of a retune marks the changed values that are formatted alike', () => {
   const tuning = new Tuning({ ...DEFAULT_SETTINGS, latency: parseDistribution('empirical:1/2/3') });
-  expect(tuning.change({ ...latency('empirical:1/2/900'), preVote: true })).toEqual({
-    text: 'Settings changed: latency (old and new differ, but both are summarised as 3 samples with median 2 ms), PreVote off → on',
-    marker: 'latency 3 samples with median 2 ms …',
+  expect(tuning.change({ ...latency('empirical:0.5/2/3'), preVote: true })).toEqual({
+    text: 'Settings changed: latency (old and new differ, but both are summarised as 3 samples with median 2 ms (p99 3)), PreVote off → on',
+    marker: 'latency 3 samples with median 2 ms (p99 3) …',
   });
 });
 

@@ -7,6 +7,7 @@ import { spreadOf } from '../../../src/shared/results/spread';
 
 const named = (name, downtimesMs, trials = downtimesMs.length) => ({
   name,
+  label: name,
   colour: name === 'own' ? ('node4' as const) : ('warm' as const),
   spread: spreadOf(downtimesMs, trials),
 });

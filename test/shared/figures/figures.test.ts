@@ -130,7 +130,11 @@ describe('the downtime figure', () => {
   });
 
   it('escapes user-supplied text', () => {
-    const svg = svgOf(downtime(downtimesMs), { title: '<script>alert("1")</script>', about: 'a & b' });
+    const svg = svgOf(downtime(downtimesMs), {
+      title: '<script>alert("1")</script>',
+      about: 'a & b',
+      sources: () => [],
+    });
     expect(svg).toContain('&lt;script&gt;alert(&quot;1&quot;)&lt;/script&gt;');
     expect(svg).not.toContain('<script');
   });
@@ -237,12 +241,12 @@ describe('comparison figures', () => {
     expect(comparedFigure([{ ...run('A'), steps: [{ x, y: 1 }] }]).x).toMatchObject({ min, max });
   });
 
-  it('shorten many long names and add rows for them without shrinking the plot', () => {
+  it('wrap many long names, and add rows for them without shrinking the plot', () => {
     const heightOf = (svg: string) => Number(/height="(\d+)"/.exec(svg)?.[1]);
     const svg = svgOf(
       comparedFigure(Array.from({ length: 12 }, (_, i) => run(`${i} ${'a very long name '.repeat(6)}`))),
     );
-    expect(svg).toContain('…');
+    expect(count(svg.slice(svg.indexOf('</title>')), 'name')).toBe(12 * 6);
     expect(heightOf(svg)).toBe(heightOf(svgOf(comparedFigure([run('A')]))) + 11 * 18);
   });
 

@@ -96,7 +96,7 @@ describe('reproduce fig16', () => {
     expect(out).toContain('With 2 trials, chance alone shifts a fraction by up to 0.96');
     const csv = await keptCsv('figure-16.csv');
     expect(csv[0]).toMatch(
-      /^engine,election_timeout_min_ms,.*,published_ms,.*,our_ms,relative_difference,raft_lab_version$/,
+      /^engine,election_timeout_min_ms,.*,published_ms,.*,our_ms,relative_difference,raft_lab_version,.*,nodes,/,
     );
     expect(csv).toHaveLength(1 + 10 * 11);
   });

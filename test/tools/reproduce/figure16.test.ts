@@ -2,12 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { figure16Rows } from '../../../src/shared/reference/referenceRows';
-import {
-  compareWithFigure16,
-  figure16Experiment,
-  type LineDowntimes,
-} from '../../../src/tools/reproduce/figure16';
+import { figure16Csv } from '../../../src/shared/reference/referenceRows';
+import { compareWithFigure16, type LineDowntimes } from '../../../src/tools/reproduce/figure16';
 import { reproduceFigure16 } from '../../../src/tools/reproduce/runFigure16';
 import { folderForTest } from '../../folders';
 import { FakeNodes } from '../../lab/fakeNodes';
@@ -22,6 +18,7 @@ import { seededRandom } from '../../../src/node/random';
 import { overallVerdict } from '../../../src/shared/reference/verdict';
 import { thirdPartyPath } from '../../testData';
 import { needs } from '../../needs';
+import { figure16Experiment } from '../../../src/shared/reference/experiments';
 
 const TRIALS = 5000;
 const RANDOMISED = FIGURE_16_LINES.filter((line) => line.minMs < line.maxMs);
@@ -238,7 +235,7 @@ describe('reproducing the whole figure', () => {
     expect(runs.map(({ name }) => name).toSorted()).toEqual(
       FIGURE_16_LINES.map((line) => `figure-16 ${nameOf(line)}`).toSorted(),
     );
-    const [header, ...rows] = figure16Rows(comparisons);
+    const { columns: header, rows } = figure16Csv(comparisons);
     expect(header).toContain('relative_difference');
     expect(rows).toHaveLength(10 * 11);
     const [engine, min, max, statistic, n, publishedMs, trials, clean, oursMs, difference] =

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { thesisWanRows } from '../../../src/shared/reference/referenceRows';
+import { thesisWanCsv } from '../../../src/shared/reference/referenceRows';
 import { reproduceThesisWan } from '../../../src/tools/reproduce/thesisWan';
 import { THESIS_WAN_SETTINGS } from '../../../src/shared/reference/reference';
 
@@ -24,7 +24,7 @@ describe("Ongaro's thesis, wide-area setting: one-way latency uniform 30–40 ms
   );
 
   it('the CSV has a row per setting, with the confidence interval of the mean', () => {
-    const [header, ...rows] = thesisWanRows(comparisons) as [string[], ...number[][]];
+    const { columns: header, rows } = thesisWanCsv(comparisons);
     expect(header.slice(0, 3)).toEqual(['failed_servers', 'statistic', 'published_ms']);
     expect(rows.map(([failed, , publishedMs]) => [failed, publishedMs])).toEqual([
       [0, 430],

@@ -53,10 +53,7 @@ const answer = computed(() => {
   const { sweepId, sweep, cells, state, trialsDone } = props.view;
   if (state === 'running' || sweeps.waits(sweepId))
     return { headline: '', why: 'The answer follows when the sweep ends.' };
-  const found = trialsDone === 0 ? null : sweepAnswer(sweep, cells, metric.value);
-  return found && state !== 'done'
-    ? { ...found, why: `The sweep is unfinished, so this may change. ${found.why}` }
-    : found;
+  return trialsDone === 0 ? null : sweepAnswer(sweep, cells, metric.value, state === 'done');
 });
 const capped = computed(() => cappedInSweep(props.view.sweep, props.view.cells));
 const isShared = computed(() => props.view.machines !== null);

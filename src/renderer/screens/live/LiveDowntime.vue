@@ -6,7 +6,7 @@ import type { Pool } from '../../../shared/pools/pool';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { rangeInWords } from '../../basics/format';
 import { NO_SPREAD } from '../../../shared/results/spread';
-import { sameSetup } from '../../../shared/pools/setup';
+import { experimentOf, sameSetup, testedByPrediction, testedOnLive } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { asMeasured, taskInWords } from '../../state/measurement/options';
 import { usePinStore } from '../../state/runs/pinStore';
@@ -17,6 +17,10 @@ import { usePoolRun } from '../../state/subject/usePoolRun';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
+import type { Tested } from '../../../shared/settings/columns';
+import { share } from '../../basics/share';
+import { METHOD_PATHS, nameResults } from '../../../shared/results/naming';
+import { givenNameOf } from '../../../shared/results/runs/title';
 
 const lab = useLabStore();
 const measurement = useMeasurementStore();
@@ -44,19 +48,45 @@ const colour = computed(() => colourOf(subject.result));
 const rivalName = computed(() => (tuning.faults === null ? nameOf(table.rival) : 'Without faults'));
 const rivalColour = computed(() => (tuning.faults === null ? colourOf(table.rival) : 'grey'));
 const rivalSpread = computed(() => rival.run.value?.spread ?? NO_SPREAD);
+/** Returns a pool's settings, which stay the same object while the pool gains trials. */
+const testedIn = (pool: () => Pool | null) =>
+  computed<Tested | undefined>((last) => {
+    const { experiment } = pool() ?? {};
+    return share(last, experiment && { experiment });
+  });
+const tested = testedIn(() => subject.result);
+const rivalTested = testedIn(() => table.rival);
+/** The pinned runs, each labelled with its given name and with the settings in which it differs from the others. */
+const pinned = computed(() => {
+  const runs = pins.pinned.filter(({ experiment }) => experiment.kind === kind.value);
+  const current = tested.value ?? { experiment: { ...experimentOf(tuning.setup), kind: kind.value } };
+  const { labels } = nameResults([...runs, current], METHOD_PATHS);
+  return runs.map((run, at) => ({
+    ...run,
+    tested: run,
+    label: [givenNameOf(run) ?? `pinned run ${at + 1}`, ...(labels[at] ?? [])].join(', '),
+  }));
+});
 const overlay = computed(() => ({
   name: name.value,
   colour: colour.value,
   rival:
     rivalSpread.value.trials === 0
       ? null
-      : { name: rivalName.value, colour: rivalColour.value, spread: rivalSpread.value },
-  pinned: pins.pinned.filter(({ experiment }) => experiment.kind === kind.value),
+      : {
+          name: rivalName.value,
+          colour: rivalColour.value,
+          spread: rivalSpread.value,
+          tested: rivalTested.value,
+        },
+  prediction: testedByPrediction(tuning.setup),
+  pinned: pinned.value,
   // An election in which more than the old leader was missing belongs to a smaller cluster.
   manualMs: subject.manual.flatMap(({ downtimeMs, reachable, cluster: { nodes } }) =>
     reachable >= nodes - 1 ? downtimeMs : [],
   ),
   manualRange: tuning.faults === null ? rangeInWords(tuning.settings) : 'Without faults',
+  manual: testedOnLive(tuning.healthy),
 }));
 const predictedMs = computed(() => prediction.shown.downtimesMs);
 /** Placeholder text for an empty downtime chart: why there is no data, or how to start a measurement. */
@@ -84,6 +114,7 @@ const invitation = computed(() => {
 <template>
   <DowntimeChart
     :current="subject.run"
+    :tested="tested"
     :overlay="overlay"
     :predicted-ms="predictedMs"
     :agreement="agreement"

@@ -9,7 +9,6 @@ import {
 import { thesisWanFigure } from '../../../shared/figures/thesisWanFigure';
 import type { Engine } from '../../../shared/experiment/fields';
 import { FIGURE_16_RANDOMISED } from '../../../shared/reference/reference';
-import { figure16Rows, thesisWanRows } from '../../../shared/reference/referenceRows';
 import { count } from '../../basics/format';
 import { useSaving } from '../../state/export/saving';
 import BlockTable from '../../widgets/blocks/BlockTable.vue';
@@ -17,6 +16,7 @@ import BlockValue from '../../widgets/blocks/BlockValue.vue';
 import ChartCard from '../../widgets/charts/ChartCard.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
+import { figure16Csv, thesisWanCsv } from '../../../shared/reference/referenceRows';
 import Figure16Panels from './Figure16Panels.vue';
 import { useMeasuredStore } from '../../state/reference/measuredStore';
 import { useReferenceStore, type ReferenceName } from '../../state/reference/referenceStore';
@@ -88,11 +88,11 @@ const tip = computed(
 );
 
 function saveCsv(): void {
-  const [header = [], ...rows] =
+  const table =
     reference.open === 'figure-16'
-      ? figure16Rows(reference.figure16.flatMap((line) => line?.comparison ?? []))
-      : thesisWanRows(reference.thesisWan.flatMap((setting) => setting ?? []));
-  saveTable(reference.open, { columns: header.map(String), rows });
+      ? figure16Csv(reference.figure16.flatMap((line) => line?.comparison ?? []))
+      : thesisWanCsv(reference.thesisWan.flatMap((setting) => setting ?? []));
+  saveTable(reference.open, table);
 }
 </script>
 

@@ -10,6 +10,7 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 import ChartCard from '../../widgets/charts/ChartCard.vue';
 import RangeTable from '../../widgets/tuning/RangeTable.vue';
+import { LINE_HEIGHT_PX, tickLines } from '../../../shared/figures/text';
 
 const { baseline, trials, comparison, isPending, problem, rows } = storeToRefs(useComparisonStore());
 
@@ -19,6 +20,13 @@ const WHICH = [
 ];
 
 const baselines = computed(() => rows.value.map(({ id, label }) => ({ value: id, name: label })));
+/** The height of a row in the chart of split votes, whose labels may have several lines. */
+const rowPx = computed(
+  () =>
+    9 +
+    LINE_HEIGHT_PX *
+      Math.max(1, ...(comparison.value?.runs ?? []).map(({ label }) => tickLines(label).length)),
+);
 const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.every(({ x }) => x === 0)));
 </script>
 
@@ -55,7 +63,7 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
       <ChartCard
         v-if="comparison.runs.some(({ kind }) => KIND_TRAITS[kind].elects)"
         :chart="splitRatesFigure(comparison.runs)"
-        :style="{ minHeight: `${116 + 22 * comparison.runs.length}px` }"
+        :style="{ minHeight: `${116 + rowPx * comparison.runs.length}px` }"
         file-name="compared-split-votes"
       />
     </div>

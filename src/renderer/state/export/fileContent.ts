@@ -3,8 +3,9 @@ import { slug } from '../../../shared/basics/slug';
 import { figureSvg } from '../../../shared/figures/figureSvg';
 import type { Chart, Figure } from '../../../shared/figures/plot';
 import type { WindowContent } from '../../../shared/results/export';
+import { withSettingColumns } from '../../../shared/settings/columns';
 
-const LONGEST_NAME = 120;
+const LONGEST_NAME = 200;
 /** Scale factor of exported PNGs, large enough for slides and print. */
 const PIXELS = 3;
 const PNG_URL_START = 'data:image/png;base64,';
@@ -26,9 +27,10 @@ export function tableContent({ columns, rows }: CsvTable, version: string): Wind
 
 /** @throws Error with a message for the user if the chart has no data */
 export function chartTable(chart: Chart<Figure>): CsvTable {
-  const { columns, rows } = chart.data();
+  const { columns, rows, tested } = chart.data();
   if (rows.length === 0) throw new Error('There is no data in this chart yet.');
-  return { columns: Object.keys(columns), rows };
+  const table = { columns: Object.keys(columns), rows };
+  return tested === undefined ? table : withSettingColumns(table, tested);
 }
 
 export async function pictureContent(chart: Chart<Figure>, format: 'png' | 'svg'): Promise<WindowContent> {

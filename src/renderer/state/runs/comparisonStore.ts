@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import { same } from '../../../shared/basics/same';
 import type { Comparison, ComparisonRequest } from '../../../shared/results/runs/comparison';
-import { givenNameOf } from '../../../shared/results/runs/title';
+import { nameBesideLabel } from '../../../shared/results/runs/title';
 import { winsOf } from '../../../shared/results/wins';
 import { leftOutInWords } from '../../../shared/pools/pool';
 import { newestFirst, runResults } from '../../../shared/pools/result';
@@ -91,9 +91,8 @@ export const useComparisonStore = defineStore('comparison', () => {
     (comparison.value?.runs ?? []).flatMap(({ runId, label, runIds, downtimeMs, ...counts }): RangeRow[] => {
       const info = infos.value?.find((run) => run.runId === runId);
       if (info === undefined) return [];
-      const isNamed = givenNameOf(info) !== null && !label.endsWith(info.name);
       const detail = [
-        isNamed && info.name,
+        nameBesideLabel({ ...info, label }),
         runIds.length > 1 && `${runIds.length} equal runs pooled`,
         answered.value?.trials === 'clean' && 'clean trials only',
         ...pools.value.filter(({ id }) => id === runId).flatMap(leftOutInWords),

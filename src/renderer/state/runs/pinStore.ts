@@ -11,7 +11,7 @@ import { useRunsStore } from './runsStore';
 const MOST_PINS_DRAWN = 3;
 
 /** A pinned run, whose downtime curve is drawn behind the current measurement's. */
-export interface PinnedRun extends Pick<RunData, 'runId' | 'name' | 'experiment'> {
+export interface PinnedRun extends Pick<RunData, 'runId' | 'name' | 'experiment' | 'unknownSettings'> {
   readonly spread: DowntimeSpread;
 }
 
@@ -31,8 +31,8 @@ export const usePinStore = defineStore('pins', () => {
   async function drawnOf({ runId, name }: Pick<RunInfo, 'runId' | 'name'>): Promise<PinnedRun | null> {
     const known = pinned.value.find((run) => run.runId === runId);
     if (known !== undefined) return { ...known, name };
-    const { experiment, spread } = await lab.lab().loadRun(runId);
-    return spread.steps.length === 0 ? null : { runId, name, experiment, spread };
+    const { experiment, unknownSettings = [], spread } = await lab.lab().loadRun(runId);
+    return spread.steps.length === 0 ? null : { runId, name, experiment, unknownSettings, spread };
   }
 
   watch(() => runs.listing?.pinned.slice(0, MOST_PINS_DRAWN) ?? [], follow, { immediate: true });

@@ -18,6 +18,9 @@ import { useComparisonStore } from '../runs/comparisonStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
+import type { Source } from '../../../shared/figures/plot';
+import { givenNameOf } from '../../../shared/results/runs/title';
+import { testedOnLive } from '../../../shared/pools/setup';
 import { useSubjectStore } from './subjectStore';
 import { useTableStore } from './tableStore';
 import { manualTable, rangesTable } from '../../../shared/pools/tables';
@@ -37,7 +40,7 @@ const REPORT: Described = { title: 'Report', format: 'HTML', about: 'one page to
 
 const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
   { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all columns' },
-  { kind: 'compact', title: 'Compact trials', format: 'CSV', about: '19 columns, ready to plot' },
+  { kind: 'compact', title: 'Compact trials', format: 'CSV', about: 'the main columns, ready to plot' },
   { kind: 'terms', title: 'Terms', format: 'CSV', about: 'one row per term that had a candidate' },
   { kind: 'summary', title: 'Summary', format: 'JSON', about: 'rates with 95% CIs, quantiles' },
   { kind: 'json', title: 'Everything', format: 'JSON', about: 'experiment, summary and every trial' },
@@ -166,7 +169,10 @@ export const useExportStore = defineStore('export', () => {
           format: 'CSV',
           about: `${plural(subject.manual.length, 'election')} that you caused`,
           save: () => {
-            saveTable(`manual elections ${subject.settingsName}`, manualTable(subject.manual));
+            saveTable(
+              `manual elections ${resultsInName([testedOnLive(tuning.healthy)])}`,
+              manualTable(subject.manual),
+            );
           },
         },
   );
@@ -192,9 +198,15 @@ export const useExportStore = defineStore('export', () => {
     primary.value === null && subject.onScreen.type === 'none' ? subject.onScreen.why : null,
   );
 
-  /** Adds the run or the settings on screen to the name of a chart's file. */
-  const chartName = (chart: string): string =>
-    view.screen === 'live' || subject.onScreen.type === 'run' ? `${chart} ${name.value}` : chart;
+  /** Adds to the name of a chart's file the name of the open run, if it has one, and the settings of what is drawn. */
+  function chartName(chart: string, sources: readonly Source[]): string {
+    if (view.screen === 'reference') return chart;
+    const shown = subject.onScreen;
+    const given =
+      view.screen !== 'live' && shown.type === 'run' && givenNameOf({ ...shown.run, name: shown.name });
+    const measured = sources.filter(({ trials }) => trials !== undefined);
+    return [chart, given, resultsInName(measured.length > 0 ? measured : sources)].filter(Boolean).join(' ');
+  }
 
   return { chartName, ofSubject, ofLiveRanges, hasComparison, manual, primary, name, blocked };
 });

@@ -17,7 +17,8 @@ const props = defineProps<{
 
 const { saveChart } = useSaving();
 function save(format: ChartFormat): void {
-  saveChart(toValue(props.chart), useExportStore().chartName(props.fileName), format);
+  const chart = toValue(props.chart);
+  saveChart(chart, useExportStore().chartName(props.fileName, chart.sources()), format);
 }
 </script>
 

@@ -8,23 +8,25 @@ import { downtimeFigure } from '../../../shared/figures/downtimeFigure';
 import { downtimeShares, type DowntimeShares } from '../../../shared/figures/downtimeShares';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { NO_SPREAD } from '../../../shared/results/spread';
-import type { PinnedRun } from '../../state/runs/pinStore';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import { duration, percent, plural } from '../../basics/format';
 import { madeWord, type Measurement } from '../../state/measurement/measurement';
 import UiTip from '../ui/UiTip.vue';
 import { traced, useTimelineStore } from '../../state/timeline/timelineStore';
+import type { Tested } from '../../../shared/settings/columns';
 import ChartCard from './ChartCard.vue';
 import { trialsAt } from '../../state/measurement/downtime';
 import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
 
-interface Overlay extends Pick<DowntimeShares, 'name' | 'colour' | 'rival' | 'manualMs' | 'manualRange'> {
-  readonly pinned: readonly PinnedRun[];
-}
+type Overlay = Omit<DowntimeShares, 'spread' | 'tested' | 'predictedMs' | 'pinned'> & {
+  readonly pinned: readonly (DowntimeShares['pinned'][number] & { readonly runId: string })[];
+};
 
 const props = defineProps<{
   current: Measurement | null;
+  /** The settings of `current`. */
+  tested: Tested | undefined;
   /** If given, the chart shows these distributions and the current one as shares of their trials. */
   overlay?: Overlay;
   /** Predicted downtimes, ms, in ascending order. */
@@ -43,8 +45,8 @@ const spread = computed(() => props.current?.spread ?? NO_SPREAD);
 const predicted = computed(() => ecdf(props.predictedMs, Infinity));
 const name = computed(() => madeWord(props.current));
 const figure = computed(() => {
-  const { overlay, predictedMs } = props;
-  const own = { spread: spread.value, predictedMs };
+  const { overlay, tested, predictedMs } = props;
+  const own = { spread: spread.value, tested, predictedMs };
   return overlay === undefined
     ? { chart: downtimeFigure({ ...own, name: name.value }), bins: spread.value.bins }
     : downtimeShares({ ...own, ...overlay });
@@ -138,7 +140,7 @@ function openTrials(atMs: number): void {
     <template #key>
       <PlotKey v-slot="{ entry }" :plot="chart">
         <button
-          v-for="run in overlay?.pinned.filter((one) => one.name === entry)"
+          v-for="run in overlay?.pinned.filter((one) => one.label === entry)"
           :key="run.runId"
           type="button"
           class="unpin"

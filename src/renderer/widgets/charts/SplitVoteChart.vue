@@ -3,11 +3,14 @@ import { computed, ref } from 'vue';
 import { splitRateFigure } from '../../../shared/figures/splitRateFigure';
 import { count, interval, percent, rate } from '../../basics/format';
 import { madeWord, type Measurement } from '../../state/measurement/measurement';
+import type { Tested } from '../../../shared/settings/columns';
 import ChartCard from './ChartCard.vue';
 import PlotCanvas from './PlotCanvas.vue';
 
 const props = defineProps<{
   current: Measurement | null;
+  /** The settings of `current`. */
+  tested: Tested;
   before: Measurement | null;
   /** Predicted split-vote rate, 0 to 1, or null if there is no prediction. */
   predicted: number | null;
@@ -22,6 +25,7 @@ const name = computed(() => `${madeWord(props.current)}, 95% CI`);
 const chart = computed(() =>
   splitRateFigure({
     name: name.value,
+    tested: props.tested,
     rates: rates.value ?? [],
     trials: trials.value,
     predicted: props.predicted,

@@ -17,6 +17,7 @@ import { LINE_PX, OPACITY, type Layer, type Plot } from '../../../shared/figures
 import type { Point } from '../../../shared/figures/svg';
 import { paint, type Colours } from '../ui/colours';
 import { TYPE_PX } from '../ui/typeScale';
+import { tickLines } from '../../../shared/figures/text';
 
 Chart.register(Filler, LinearScale, LineController, LineElement, LogarithmicScale, PointElement);
 
@@ -66,7 +67,10 @@ export function optionsOf(
       maxRotation: axis.isNamed === true ? 90 : 0,
       autoSkip: axis.isNamed !== true,
       autoSkipPadding: position === 'bottom' ? 10 : 2,
-      callback: (value: number | string) => axis.tick(Number(value)),
+      callback: (value: number | string) => {
+        const label = axis.tick(Number(value));
+        return position === 'left' && axis.isNamed === true ? tickLines(label) : label;
+      },
     },
     afterBuildTicks(built: Scale) {
       const room = (position === 'bottom' ? built.width : built.height) / TICK_PX[position];

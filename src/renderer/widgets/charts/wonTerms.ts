@@ -58,6 +58,7 @@ export function wonTerms(history: ElectionHistory): TermsSource {
       ...timeFigure(clockAxis(fromMs, toMs), TERM_AXIS, lines, marks),
       title: 'Terms',
       about: `from ${timeInWords(fromMs)}`,
+      sources: () => [],
       description: label,
       data: () => ({
         columns: { time: String, term: String, leader: String },

@@ -51,6 +51,7 @@ const chart = computed(() => {
     ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
     colourOf: table.colourOf,
     target: measurement.target,
+    setup: tuning.healthy,
     about: [plural(tuning.settings.nodes, 'node'), 'no faults', ...held.value].join(', '),
   });
 });

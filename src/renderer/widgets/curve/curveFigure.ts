@@ -2,12 +2,13 @@ import { roundBetween } from '../../../shared/basics/roundNumbers';
 import { niceStep } from '../../../shared/basics/histogram';
 import type { Axis } from '../../../shared/figures/axis';
 import type { ColourName } from '../../../shared/figures/look';
-import type { Chart, Layer, Plot } from '../../../shared/figures/plot';
-import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
+import type { Chart, Layer, Plot, Source } from '../../../shared/figures/plot';
+import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { count, duration, percent, percentTick, plural, rangeInWords } from '../../basics/format';
 import type { CurveAxis } from '../../state/subject/curveStore';
 import type { Pool } from '../../../shared/pools/pool';
+import { testedByPrediction, type Setup } from '../../../shared/pools/setup';
 
 interface Curve {
   readonly axis: CurveAxis;
@@ -25,6 +26,8 @@ interface Curve {
   readonly colourOf: (timeouts: Timeouts) => ColourName;
   /** Highest acceptable split-vote rate, or null if there is no target. */
   readonly target: number | null;
+  /** The cluster that the line is predicted for, with any timeouts. */
+  readonly setup: Setup;
   /** Description of the settings that the curve holds constant, shown as the chart's subtitle. */
   readonly about: string;
 }
@@ -38,12 +41,17 @@ const P99_HEADROOM = 1.5;
 const LOGARITHMIC_FROM = 8;
 
 export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot }> {
-  const { axis, line, points, about } = curve;
+  const { axis, line, points, setup, about } = curve;
+  const sources = (): Source[] => [
+    ...points.map(({ experiment, summary }) => ({ experiment, trials: summary.trials })),
+    ...line.map((sample) => testedByPrediction({ ...setup, settings: withTimeouts(setup.settings, sample) })),
+  ];
   return {
     ...ratePanel(curve),
     beneath: p99Panel(curve),
     title: 'Tuning curve',
     about,
+    sources,
     description: `Split-vote rate and p99 downtime by ${axis.label}: ${plural(points.length, 'measured point')}.`,
     data: () => {
       const rowOf = (source: string, sample: Omit<CurveSample, 'splitVotes'>, rate: (number | null)[]) => {
@@ -78,6 +86,7 @@ export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot
             rowOf('predicted', one, [value, low, high]),
           ),
         ],
+        tested: sources(),
       };
     },
   };

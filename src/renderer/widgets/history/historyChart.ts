@@ -1,9 +1,12 @@
 import { multiplesOf } from '../../../shared/basics/histogram';
 import { nodeLetter } from '../../../shared/basics/ids';
-import type { Chart, ChartData, ChartTable, DrawnFigure } from '../../../shared/figures/plot';
+import type { Chart, ChartData, ChartTable, DrawnFigure, Source } from '../../../shared/figures/plot';
 import { shifted } from '../../../shared/figures/svg';
 import { rangeInWords, UNKNOWN } from '../../basics/format';
 import { roleIn } from '../../state/cluster/bands';
+import { NO_FAULTS, testedOnLive } from '../../../shared/pools/setup';
+import { FAULT_PATHS } from '../../../shared/settings/columns';
+import { testedRows } from '../../../shared/figures/testedRows';
 import { bandWords, ROLE_NAMES } from './bandWords';
 import { COMMIT_MODES, commitLines } from './commitLines';
 import { historySvg } from './historySvg';
@@ -27,7 +30,8 @@ export function historyChart(scene: Scene): Chart<DrawnFigure> {
   const { label } = COMMIT_MODES[scene.commitMode];
   return {
     title: TITLE,
-    about: `Shaded: no leader.${scene.termsMode === 'lanes' ? ' Solid: leader. Pale: follower. Outlined: candidate.' : ''}`,
+    about: `Shaded: no leader.${scene.termsMode === 'lanes' ? ' Solid: leader. Pale: follower. Outlined: candidate.' : ''} The settings are those at the right end.`,
+    sources: () => scene.episodes.slice(-1).map(sourceOf),
     description: `The role and term of each node, above the ${label}.`,
     draw(width) {
       const { body } = historySvg(scene, width - 2 * EXPORT.margin, EXPORT.height);
@@ -36,6 +40,21 @@ export function historyChart(scene: Scene): Chart<DrawnFigure> {
     data: () => dataOf(scene),
     table: () => tableOf(scene),
   };
+}
+
+/** Returns the settings that an episode ends with. Its faults come and go, and are among its events. */
+function sourceOf({ section: { cluster } }: Episode): Source {
+  const { experiment, unknownSettings = [] } = testedOnLive({
+    settings: cluster.settings,
+    system: cluster.system,
+    own: NO_FAULTS,
+  });
+  return { experiment, unknownSettings: [...unknownSettings, ...FAULT_PATHS] };
+}
+
+/** Returns the time of the last change of settings that an episode shows, or -Infinity. */
+function retunedMs({ section, fromMs }: Episode): number {
+  return section.marks.findLast(({ kind, atMs }) => kind === 'retune' && atMs >= fromMs)?.atMs ?? -Infinity;
 }
 
 function clusterName({ section }: Episode): string {
@@ -69,9 +88,13 @@ function dataOf({ episodes, commitMode }: Scene): ChartData {
         })),
       ),
     ];
+    const [source, sinceMs] = [sourceOf(episode), retunedMs(episode)];
     return timed
       .sort((a, b) => a.atMs - b.atMs)
-      .map(({ atMs, cells }) => [clusterName(episode), seconds(atMs), ...cells]);
+      .map(({ atMs, cells }) => ({
+        fields: [clusterName(episode), seconds(atMs), ...cells],
+        tested: atMs >= sinceMs ? source : undefined,
+      }));
   });
   const { column } = COMMIT_MODES[commitMode];
   return {
@@ -84,7 +107,7 @@ function dataOf({ episodes, commitMode }: Scene): ChartData {
       [column]: String,
       event: String,
     },
-    rows,
+    ...testedRows(rows),
   };
 }
 

@@ -121,6 +121,7 @@ const blocks = computed(() => {
     </section>
     <DowntimeChart
       :current="run"
+      :tested="info"
       :predicted-ms="agreement?.predicted.downtimesMs ?? []"
       :agreement="agreement"
       empty="No trial in this run finished."
@@ -129,6 +130,7 @@ const blocks = computed(() => {
     <SplitVoteChart
       v-if="KIND_TRAITS[info.experiment.kind].elects"
       :current="run"
+      :tested="info"
       :before="null"
       :predicted="agreement?.predicted.splitVoteRate ?? null"
       empty="This run has no trials."

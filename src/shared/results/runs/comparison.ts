@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { ExperimentKind } from '../../experiment/experimentKinds';
-import { runIdSchema, type Damage } from './run';
+import { runIdSchema, type Damage, type RunInfo } from './run';
 import type { SpuriousStatistics } from '../runStatistics';
 import type { Proportion } from '../../basics/estimates';
 import type { Step } from '../../basics/histogram';
@@ -37,7 +37,7 @@ export interface Estimate {
 export const COMPARED_QUANTILES = { p50: 0.5, p90: 0.9, p95: 0.95, p99: 0.99 } as const;
 export type ComparedQuantile = keyof typeof COMPARED_QUANTILES;
 
-export interface ComparedRun {
+export interface ComparedRun extends Pick<RunInfo, 'experiment' | 'unknownSettings'> {
   readonly runId: string;
   readonly name: string;
   /** The settings in which the run differs from the others, such as "150–200 ms". */

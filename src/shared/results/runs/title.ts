@@ -41,6 +41,12 @@ export function comparedLabels(runs: readonly Run[]): string[] {
   });
 }
 
+/** Returns the name that the user gave a compared run, or null if it has none or its label already has it. */
+export function nameBesideLabel(run: Run & { readonly label: string }): string | null {
+  const name = givenNameOf(run);
+  return name === null || run.label.endsWith(name) ? null : name;
+}
+
 /** Returns the title of a comparison: the names of its runs, or their labels, or else what differs, as far as it fits. */
 export function titleOfComparison(runs: readonly Run[]): string {
   const { differing } = nameResults(runs);

@@ -15,7 +15,6 @@ import {
   THESIS_WAN_TRIALS,
   type Figure16Progress,
 } from '../../../shared/reference/reference';
-import { figure16Rows, thesisWanRows } from '../../../shared/reference/referenceRows';
 import { overallVerdict } from '../../../shared/reference/verdict';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { engineSchema, MAX_TRIALS, type Engine } from '../../../shared/experiment/fields';
@@ -38,6 +37,7 @@ import { json, out } from '../../../terminal/flags/output';
 import { note, print, type CliContext } from '../../../terminal/io/output';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { ProgressDisplay } from '../../../terminal/io/progress';
+import { figure16Csv, thesisWanCsv } from '../../../shared/reference/referenceRows';
 import {
   figure16AsJson,
   figure16AsText,
@@ -181,7 +181,8 @@ async function figure16(job: Figure16Job): Promise<Reproduction['verdict']> {
   }).finally(() => {
     display.end();
   });
-  await writeOutput(join(folder, 'figure-16.csv'), versionedCsv(figure16Rows(comparisons), VERSION));
+  const { columns, rows } = figure16Csv(comparisons);
+  await writeOutput(join(folder, 'figure-16.csv'), versionedCsv([columns, ...rows], VERSION));
   const isWhole = comparisons.length === lines.length && problems.length === 0 && !signal.aborted;
   const reproduction = {
     engine,
@@ -206,7 +207,8 @@ function progressInWords(progress: Figure16Progress, engine: Engine): string {
 
 async function thesisWan({ trials, seed, signal, folder, asJson }: Job): Promise<Reproduction['verdict']> {
   const comparisons = await reproduceThesisWan({ trials, seed, signal });
-  await writeOutput(join(folder, 'thesis-wan.csv'), versionedCsv(thesisWanRows(comparisons), VERSION));
+  const { columns, rows } = thesisWanCsv(comparisons);
+  await writeOutput(join(folder, 'thesis-wan.csv'), versionedCsv([columns, ...rows], VERSION));
   const isWhole = comparisons.length === THESIS_WAN_SETTINGS.length;
   const reproduction: Reproduction = {
     verdict: isWhole ? overallVerdict(comparisons.map(({ verdict }) => verdict)) : null,
