@@ -249,9 +249,9 @@ export function labBackend({
         const sources = parts.map((of) => ('runId' in of ? of.runId : of.sweepId));
         return files.offer(await exportTogether(await openParts(parts), kind), sources);
       },
-      exportComparison: (request) => {
+      exportComparison: async (request) => {
         const sources = [...request.runIds, ...(request.pooled?.flat() ?? [])];
-        return Promise.resolve(files.offer(exportComparison(runsFolder, request, VERSION), sources));
+        return files.offer(await exportComparison(runsFolder, request, VERSION), sources);
       },
       relabelSweep: (change) => relabelSweep(sweepsFolder, change),
       shareSweeps: (choice) => machines.choose(choice),

@@ -1,10 +1,19 @@
-import { inSeries, plural } from '../../shared/basics/format';
+import { plural } from '../../shared/basics/format';
 import { code, figure, section, text } from '../../shared/blocks/blocks';
-import { comparedNumbers, differenceBlocks, differenceTable } from '../../shared/blocks/comparisonBlocks';
+import {
+  comparedNumbers,
+  comparisonVerdict,
+  differenceDetails,
+  differenceTable,
+  mainNumbers,
+} from '../../shared/blocks/comparisonBlocks';
 import { comparedFigure, splitRatesFigure } from '../../shared/figures/comparedFigure';
 import type { Comparison, ComparisonRequest } from '../../shared/results/runs/comparison';
 import { compareRuns } from '../compare/compareRuns';
 import { MIME_TYPES, textFile, type OutgoingFile } from '../runs/outgoingFile';
+import { runInfo } from '../runs/library';
+import { resultsInName } from '../../shared/results/exportName';
+import { givenNameOf } from '../../shared/results/runs/title';
 import { GLOSSARY } from './glossary';
 import { pathArgument, shellLine } from './measureCommand';
 import { dayInWords, reportPage } from './reportPage';
@@ -26,15 +35,16 @@ export async function readComparisonReport(
   return { comparison: await compareRuns(runsFolder, request), trials: request.trials, ...by };
 }
 
-/** Exports the comparison report as an HTML file. Reading the file throws LabError `no-such-run` or `bad-file`. */
-export function exportComparison(
+/** Exports the comparison report as an HTML file. It, or reading the file, throws LabError `no-such-run` or `bad-file`. */
+export async function exportComparison(
   runsFolder: string,
   request: ComparisonRequest,
   version: string,
-): OutgoingFile {
+): Promise<OutgoingFile> {
   const madeAt = new Date().toISOString();
+  const runs = await Promise.all(request.runIds.map((runId) => runInfo(runsFolder, runId)));
   const report = readComparisonReport(runsFolder, request, { madeAt, version });
-  const fileName = `${madeAt.slice(0, 10)}-comparison.html`;
+  const fileName = `comparison-${resultsInName(runs)}.html`;
   return textFile(fileName, MIME_TYPES.html, report.then(comparisonReportPage));
 }
 
@@ -45,25 +55,25 @@ export function comparisonReportPage({ comparison, trials, madeAt, version }: Co
   const withTotal = comparison.repeats === undefined ? ` with ${plural(total, 'trial')}` : '';
   const runIds = runs.flatMap((run) => run.runIds);
   const pooled = runs.filter((run) => run.runIds.length > 1);
-  const baselineName = runs.find(({ runId }) => runId === baseline)?.name ?? baseline;
+  const base = runs.find(({ runId }) => runId === baseline);
+  const baselineName = base ? (givenNameOf(base) ?? base.label) : baseline;
   const command = ['raft-lab', 'compare', ...runIds.map(pathArgument), '--baseline', pathArgument(baseline)];
   return reportPage({
     kicker: ['comparison', dayInWords(madeAt)],
-    title:
-      runs.length > 4 ? `${plural(runs.length, 'run')} compared` : inSeries(runs.map(({ name }) => name)),
+    title: comparison.title,
     about: [
+      comparison.shared.length === 0 ? null : `${comparison.shared.join(' · ')}.`,
       `${plural(runIds.length, 'run')}${withTotal}${trials === 'clean' ? ', excluding contaminated trials' : ''}, compared with ${baselineName}.`,
       ...pooled.map(({ label, runIds: { length } }) => `${label} pools ${length} equal runs.`),
     ],
     blocks: [
-      section('Summary', differenceBlocks(comparison)),
-      section(
-        'Downtime',
-        figure(
-          comparedFigure(runs),
-          'The fraction of trials that had recovered by each time. The band contains the whole true curve with 95% confidence.',
-        ),
+      comparisonVerdict(comparison),
+      mainNumbers(comparison),
+      figure(
+        comparedFigure(runs),
+        'Downtime: the fraction of trials that had recovered by each time. The band contains the whole true curve with 95% confidence.',
       ),
+      section('Differences', differenceDetails(comparison)),
       section(
         'Split votes',
         figure(splitRatesFigure(runs), 'The split-vote rate of each run with its 95% CI (Wilson).'),

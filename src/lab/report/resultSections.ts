@@ -1,5 +1,5 @@
 import { count, plural, threeDigits } from '../../shared/basics/format';
-import { figure, section, table, text, type Block, type Cell } from '../../shared/blocks/blocks';
+import { blocksOf, figure, section, table, text, type Block, type Cell } from '../../shared/blocks/blocks';
 import { decimal, rateCell } from '../../shared/blocks/cells';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
@@ -16,13 +16,18 @@ import { hostingFor } from '../processes/hosting';
 import { experimentSetup } from '../trial/trialContext';
 import type { RunReport } from './runReport';
 
-export function downtimeSection({ summary, downtime, agreement, file }: RunReport): Block | null {
+export function downtimeBlocks({ summary, downtime, agreement, file }: RunReport): Block[] {
   const { spread, bandHalfWidth, beyond } = downtime;
   const name = file.experiment.engine === 'simulation' ? 'simulated' : 'measured';
-  return section(
-    'Downtime',
+  return blocksOf(
     figure(
-      downtimeFigure({ name, spread, bandHalfWidth, predictedMs: agreement?.predicted.downtimesMs ?? [] }),
+      downtimeFigure({
+        name,
+        tested: file,
+        spread,
+        bandHalfWidth,
+        predictedMs: agreement?.predicted.downtimesMs ?? [],
+      }),
       `Downtime of ${trialsInWords(file.experiment.kind, summary.trials)}. Bars: trials; line: the fraction of trials that had recovered by this time, in a band that contains the whole true curve with 95% confidence.`,
       agreement !== null && `Dashed: ${count(agreement.predicted.elections)} simulated elections.`,
       beyond > 0 &&
@@ -36,13 +41,15 @@ export function downtimeSection({ summary, downtime, agreement, file }: RunRepor
   );
 }
 
-export function splitVotesSection({ summary, rates, theory }: RunReport): Block | null {
+export function splitVotesSection({ file, summary, rates, theory, agreement }: RunReport): Block | null {
   const predicted = theory?.splitProbability ?? null;
+  const { splitVoteRate: simulated = null, elections } = agreement?.predicted ?? {};
   return section(
     'Split votes',
     figure(
       splitRateFigure({
         name: 'rate so far, 95% CI',
+        tested: file,
         rates,
         trials: summary.trials,
         predicted,
@@ -51,6 +58,9 @@ export function splitVotesSection({ summary, rates, theory }: RunReport): Block 
       'The split-vote rate after each trial, with its 95% CI.',
       predicted !== null &&
         `Dashed: the theoretical probability of a split vote per term, ${predictedPercent(predicted)}. Compare it with the first-term split rate.`,
+      predicted !== null &&
+        simulated !== null &&
+        `It comes from a formula with the assumptions below. The predicted ${predictedPercent(simulated, elections)} comes from simulating this run’s settings, and counts split votes in any term.`,
     ),
     theory && text(`Theory (Ongaro’s thesis, chapter 9) assumes ${theory.assumptions.join('; ')}.`, 'soft'),
   );

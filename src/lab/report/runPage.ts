@@ -1,26 +1,36 @@
-import { rangeInWords } from '../../shared/basics/format';
 import { section, text } from '../../shared/blocks/blocks';
-import { runBlocks, violationBlocks } from '../../shared/blocks/runBlocks';
+import { reportedRunBlocks, violationBlocks } from '../../shared/blocks/runBlocks';
 import { propertyTable } from '../../shared/blocks/safetyBlocks';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
 import { resultsOf } from '../../shared/safety/safetyReport';
 import { assumptionsInWords } from '../../shared/settings/assumptions';
+import { sharedBesidesAssumptions } from '../../shared/results/naming';
 import { GLOSSARY } from './glossary';
 import { headline } from './headline';
 import { repeatSection } from './howToRepeat';
 import { dayInWords, reportPage } from './reportPage';
-import { cleanTrialsSection, downtimeSection, splitVotesSection, termsSection } from './resultSections';
+import { cleanTrialsSection, downtimeBlocks, splitVotesSection, termsSection } from './resultSections';
 import type { RunReport } from './runReport';
 import { settingsSection } from './settingsSection';
 
 export function runReportPage(report: RunReport): string {
   const { name, tags, note, damage, imported, file, summary, agreement, downtime } = report;
   const { experiment } = file;
-  const { cluster, engine, kind } = experiment;
+  const { engine, kind } = experiment;
   const { observes, elects } = KIND_TRAITS[kind];
   const isSimulated = engine === 'simulation';
-  const range = rangeInWords(cluster).replace(' ', '\u00a0');
-  const assumed = assumptionsInWords(experiment, file.unknownSettings, summary);
+  const settings = [
+    ...sharedBesidesAssumptions([file], ['kind']),
+    ...assumptionsInWords(experiment, file.unknownSettings, summary),
+  ];
+  const { caveats = {} } = report;
+  const { opening, rest } = reportedRunBlocks({
+    experiment,
+    summary,
+    agreement,
+    caveats,
+    intervals: downtime.intervals,
+  });
   return reportPage({
     kicker: [
       isSimulated ? 'simulation' : 'measurement',
@@ -28,7 +38,7 @@ export function runReportPage(report: RunReport): string {
     ],
     title: name,
     about: [
-      `${trialsInWords(kind, summary.trials)}${isSimulated ? ', in virtual time' : ''}. ${cluster.nodes} nodes, election timeout ${range}${assumed.map((words) => `, ${words}`).join('')}.`,
+      `${trialsInWords(kind, summary.trials)}${isSimulated ? ', in virtual time' : ''}. ${settings.join(', ')}.`,
       damage?.words ?? null,
     ],
     tags,
@@ -36,18 +46,11 @@ export function runReportPage(report: RunReport): string {
     blocks: [
       violationBlocks(summary),
       headline(report),
-      section(
-        'Results',
-        runBlocks({
-          experiment,
-          summary,
-          agreement,
-          caveats: report.caveats ?? {},
-          intervals: downtime.intervals,
-        }),
-      ),
+      opening,
+      summary.trials > 0 && !observes && downtimeBlocks(report),
+      section('Results', rest),
       summary.trials > 0 && [
-        !observes && [downtimeSection(report), elects && splitVotesSection(report), termsSection(report)],
+        !observes && [elects && splitVotesSection(report), termsSection(report)],
         cleanTrialsSection(report),
       ],
       summary.safety !== undefined &&

@@ -83,5 +83,11 @@ footer { margin-top: 44px; padding-top: 12px; border-top: 1px solid var(--line);
   table, figcaption, .figures, .facts { font-size: 8.8pt; }
   pre { padding: 8pt; border: 1px solid var(--line); background: none; font-size: 8pt; }
   .wide { overflow: visible; }
+  .numbers thead tr > th { white-space: normal; }
+  body > .wide { margin: 8pt 0; }
+  body > .wide .long tbody th { width: auto; }
+  body > .wide :is(th, td) { padding-block: 2pt; }
+  body > figure { margin: 8pt 0; }
+  body > figure svg { max-height: 82mm; }
 }
 `;

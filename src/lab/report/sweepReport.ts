@@ -1,18 +1,17 @@
 import { sweepFigure } from '../../shared/figures/sweepFigure';
 import { capitalised, count, plural } from '../../shared/basics/format';
-import type { SweepData, SweepInfo } from '../../shared/sweep/sweepData';
+import type { SweepCell, SweepData, SweepInfo } from '../../shared/sweep/sweepData';
 import { arrange } from '../../shared/sweep/arrangement';
 import { cappedInSweep } from '../../shared/sweep/cappedCells';
 import { baseFacts, sweepAssumptions } from '../../shared/sweep/baseFacts';
-import { kneeLook, type KneeLook } from '../../shared/sweep/kneeLook';
+import { kneeLook } from '../../shared/sweep/kneeLook';
 import type { Metric } from '../../shared/results/metrics';
-import { summaryWords } from '../../shared/results/metricWords';
 import { code, facts, figure, folded, lead, section, text, type Block } from '../../shared/blocks/blocks';
 import { cellsTable, failureBlocks, winnersSection } from '../../shared/blocks/sweepBlocks';
 import { remarksOnSweep } from '../../shared/blocks/machineRemarks';
 import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
-import { axisLook, axisTitle, headlinesOf, cellSettings } from '../../shared/sweep/readings';
+import { axisLook, axisTitle, headlinesOf } from '../../shared/sweep/readings';
 import { DEFAULT_THRESHOLDS } from '../../shared/sweep/thresholds';
 import { machinesInWords } from '../../shared/sweep/machines';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
@@ -20,6 +19,9 @@ import { remarksOnSettings } from '../../shared/sweep/settingRemarks';
 import { formatJson } from '../runs/jsonFile';
 import { loadSweep, sweepInfo } from '../sweep/library';
 import { readSweepFile, type SweepFile } from '../sweep/sweepFiles';
+import { sweepAnswer } from '../../shared/sweep/answer';
+import { preferredCells } from '../../shared/sweep/preferredCells';
+import { thin } from '../../shared/basics/histogram';
 import { GLOSSARY } from './glossary';
 import { sameToTheByte, withShortLines } from './howToRepeat';
 import { dayInWords, reportPage } from './reportPage';
@@ -40,6 +42,8 @@ export async function readSweepReport(sweepsFolder: string, sweepId: string): Pr
 }
 
 const FEW_CELLS = 60;
+/** The most rows of the table on the first page. */
+const LEADING_CELLS = 6;
 
 export function sweepReportPage({ name, tags, note, damage, file, data }: SweepReport): string {
   const { sweep, cells, trialsDone, complete, cellsDone, machines = [] } = data;
@@ -50,6 +54,10 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
   }));
   const axes = sweep.axes.map((axis) => axisLook(axis).label).join(' × ');
   const table = cellsTable(data);
+  const [first] = found;
+  const answer = first && trialsDone > 0 ? sweepAnswer(sweep, cells, first.metric, complete) : null;
+  const figureOf = ({ metric, knee }: (typeof found)[number]): Block =>
+    figure(sweepFigure({ name, sweep, cells, arrangement, metric, knee }), metric.about, knee.sentence);
   return reportPage({
     kicker: [
       `sweep of ${sweep.base.engine === 'simulation' ? 'simulations' : 'measurements'}`,
@@ -57,32 +65,29 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
     ],
     title: name,
     about: [
-      `${capitalised(axes)}: ${plural(cells.length, 'combination')} of settings${complete ? '' : ` (${count(cellsDone)} completed)`}, ${[plural(trialsDone, 'trial'), ...sweepAssumptions(sweep)].join(', ')}.`,
+      `${capitalised(axes)}: ${plural(cells.length, 'combination')} of settings${complete ? '' : ` (${count(cellsDone)} completed)`}, ${[plural(trialsDone, 'trial'), ...(answer ? [] : sweepAssumptions(sweep))].join(', ')}.`,
       damage,
     ],
     tags,
     note,
     blocks: [
-      found.slice(0, 1).map(({ metric, knee }) => lead(metricSpread(data, metric, knee))),
+      answer && [lead(answer.headline), text(answer.why)],
+      first !== undefined && [leadingTable(data, first.metric), figureOf(first)],
       text([
-        ...remarksOnSettings(sweep),
+        ...(answer ? [] : remarksOnSettings(sweep)),
         cappedInSweep(sweep, cells),
         unknownOutcomesInSweep(cells),
         ...skippedInSweep(cells),
         ...remarksOnSweep(data),
         ...machinesInWords(machines),
       ]),
-      found.map(({ metric, knee }) =>
-        section(
-          capitalised(metric.name),
-          figure(sweepFigure({ name, sweep, cells, arrangement, metric, knee }), metric.about, knee.sentence),
-        ),
-      ),
+      found.slice(1).map((one) => section(capitalised(one.metric.name), figureOf(one))),
       winnersSection(data),
       settingsSection(file, data),
       section(
         'All cells',
-        cells.length <= FEW_CELLS ? table : folded(`${plural(cells.length, 'cell')}, one per row`, table),
+        cells.length > LEADING_CELLS &&
+          (cells.length <= FEW_CELLS ? table : folded(`${plural(cells.length, 'cell')}, one per row`, table)),
         failureBlocks(data),
       ),
       repeatSection(file),
@@ -92,23 +97,26 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
   });
 }
 
-function metricSpread(data: SweepData, metric: Metric, { sentence }: KneeLook): string {
-  const known = data.cells.flatMap((cell) => {
-    const reading = metric.read(cell.summary);
-    return reading === null ? [] : [{ cell, value: reading.value }];
-  });
-  if (known.length === 0) return `No cell has a ${metric.name} yet.`;
-  const sorted = known.toSorted((a, b) => a.value - b.value);
-  const inWords = (at: (typeof known)[number] | undefined): string =>
-    at === undefined ? '' : `${summaryWords(metric, at.cell.summary)} at ${placeInWords(data, at.cell.cell)}`;
-  const range = `The ${metric.name} ranges from ${inWords(sorted[0])} to ${inWords(sorted.at(-1))}.`;
-  return `${range} ${sentence}`.trimEnd();
-}
-
-function placeInWords({ sweep }: SweepData, cell: number): string {
-  return cellSettings(sweep.axes.map(axisLook), cell)
-    .map(([name, value]) => `${name.toLowerCase()} ${value}`)
-    .join(', ');
+/** Builds the first page's table: all cells of a small sweep, or else the recommended ones, or else the extremes. */
+function leadingTable(data: SweepData, metric: Metric): Block | null {
+  const { sweep, cells } = data;
+  if (cells.length <= LEADING_CELLS) return cellsTable(data);
+  const preferred = preferredCells(sweep, cells).flatMap(({ cell }) => cells[cell] ?? []);
+  if (preferred.length > 0) {
+    const shown = thin(preferred, LEADING_CELLS);
+    const which =
+      shown.length < preferred.length ? `${shown.length} of the ${count(preferred.length)}` : 'The';
+    return cellsTable(
+      { ...data, cells: shown },
+      `${which} recommended ${preferred.length === 1 ? 'cell' : 'cells'}`,
+    );
+  }
+  const valueOf = ({ summary }: SweepCell): number => metric.read(summary)?.value ?? NaN;
+  const sorted = cells.filter((cell) => !Number.isNaN(valueOf(cell))).sort((a, b) => valueOf(a) - valueOf(b));
+  const extremes = sorted.filter((_, at) => at === 0 || at === sorted.length - 1);
+  return extremes.length === 0
+    ? null
+    : cellsTable({ ...data, cells: extremes }, `The cells with the lowest and the highest ${metric.name}`);
 }
 
 function settingsSection({ host, versions }: SweepFile, { sweep }: SweepData): Block | null {

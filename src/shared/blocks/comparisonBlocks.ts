@@ -1,5 +1,5 @@
-import { asClause, capitalised, count, inSeries, UNKNOWN } from '../basics/format';
-import { whyNoSplitRate } from '../experiment/experimentKinds';
+import { asClause, capitalised, count, inSeries, plural, rate, UNKNOWN } from '../basics/format';
+import { KIND_TRAITS, whyNoSplitRate } from '../experiment/experimentKinds';
 import { countedElections } from '../results/metrics';
 import {
   warningsOn,
@@ -9,8 +9,10 @@ import {
   type RunDifference,
 } from '../results/runs/comparison';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
+import { cellWords } from '../results/metricWords';
+import { nameBesideLabel } from '../results/runs/title';
 import { winCell } from './winBlocks';
-import { blocksOf, folded, lead, section, table, text, type Block, type Cell } from './blocks';
+import { blocksOf, folded, lead, numbers, section, table, text, type Block, type Cell } from './blocks';
 import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
 
 /** Maximum number of runs per comparison table. Further runs continue in another table. */
@@ -25,14 +27,24 @@ const METRIC_NAMES: Readonly<Record<ComparedMetric, string>> = {
   ks: 'downtime distribution',
 };
 
-/** Builds a comparison's verdict, and sections that describe in prose how each run differs from the baseline. */
+/** Builds a comparison's verdict, followed by `differenceDetails`. */
 export function differenceBlocks(comparison: Comparison): Block[] {
-  const { runs, baseline, ranges, differences, tests } = comparison;
-  const titleOf = (runId: string) => `${labelOf(runs, runId)} vs ${labelOf(runs, baseline)}`;
+  return [...comparisonVerdict(comparison), ...differenceDetails(comparison)];
+}
+
+export function comparisonVerdict(comparison: Comparison): Block[] {
+  const { ranges } = comparison;
   return blocksOf(
     text(warningsOn(comparison), 'warn'),
     lead(ranges?.headline ?? verdictInWords(comparison)),
-    text(ranges?.why ?? null),
+    text(ranges?.why ?? directionsInWords(comparison)),
+  );
+}
+
+/** Builds sections that describe in prose how each run differs from the baseline. */
+export function differenceDetails({ runs, baseline, differences, tests }: Comparison): Block[] {
+  const titleOf = (runId: string) => `${labelOf(runs, runId)} vs ${labelOf(runs, baseline)}`;
+  return blocksOf(
     tests > 1 &&
       text(
         `The intervals and limits below are widened so that all ${tests} hold together with 95% confidence.`,
@@ -59,8 +71,49 @@ function verdictInWords({ runs, baseline, differences, differs, tests }: Compari
   return `${labelOf(runs, first.runId)} differs from ${labelOf(runs, baseline)} in ${metrics}.`;
 }
 
+const DIRECTIONS = [
+  ['splitVoteRate', 0, 'Fewer split votes', 'More split votes'],
+  ['spuriousRatio', 1, 'Fewer spurious elections', 'More spurious elections'],
+  ['medianMs', 0, 'Shorter median downtime', 'Longer median downtime'],
+  ['p99Ms', 0, 'Shorter p99 downtime', 'Longer p99 downtime'],
+] as const;
+/** With more runs than this on one side of the baseline, a sentence counts them. */
+const MOST_NAMED = 3;
+
+/** Says which runs lie significantly below and above the baseline: "Fewer split votes: PreVote; 5 nodes." */
+function directionsInWords({ runs, differences }: Comparison): string {
+  return DIRECTIONS.flatMap(([metric, equal, below, above]) =>
+    [below, above].flatMap((side) => {
+      const labels = differences
+        .filter((one) => one.differsIn.includes(metric) && (one[metric].value ?? equal) !== equal)
+        .filter((one) => (one[metric].value ?? equal) < equal === (side === below))
+        .map(({ runId }) => labelOf(runs, runId));
+      const which = labels.length > MOST_NAMED ? plural(labels.length, 'run') : labels.join('; ');
+      return labels.length === 0 ? [] : `${side}: ${which}.`;
+    }),
+  ).join(' ');
+}
+
 function labelOf(runs: readonly ComparedRun[], id: string): string {
   return runs.find(({ runId }) => runId === id)?.label ?? id;
+}
+
+/** Builds a table of the main results, with one line per run. */
+export function mainNumbers({ runs }: Comparison): Block {
+  const elects = runs.some(({ kind }) => KIND_TRAITS[kind].elects);
+  const hasSpurious = runs.some(({ spurious }) => spurious !== null);
+  const rowOf = ({ trials, splitVoteRate, spurious, downtimeMs, ...run }: ComparedRun): Cell[] => [
+    [nameBesideLabel(run), run.label].filter(Boolean).join(': '),
+    count(trials),
+    ...(elects ? [splitVoteRate.n === 0 ? NOT_KNOWN : rate(splitVoteRate)] : []),
+    ...(hasSpurious
+      ? [spurious === null ? NOT_KNOWN : cellWords({ unit: 'perHour' }, spurious.perHour)]
+      : []),
+    decimal(downtimeMs.p50.value),
+    decimal(downtimeMs.p99.value),
+  ];
+  const rates = [...(elects ? ['Split votes (95% CI)'] : []), ...(hasSpurious ? ['Spurious elections'] : [])];
+  return numbers(['', 'Trials', ...rates, 'Downtime p50, ms', 'p99, ms'], runs.map(rowOf));
 }
 
 /** Builds tables with one column per run, listing the results and then the settings that differ. */

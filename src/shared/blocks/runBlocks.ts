@@ -58,18 +58,41 @@ export function violationBlocks({ safety }: RunSummary): Block[] {
 }
 
 export function runBlocks(run: RunResult): Block[] {
-  const { experiment, summary, agreement, caveats = {} } = run;
-  const { trials, clean, capped, safety, unfinished = 0 } = summary;
-  const of = (some: number) => `${count(some)} of ${plural(trials, 'trial')}`;
   return blocksOf(
-    text(withheldVotesWarning(settingsOf(experiment), experiment.conditions.down), 'warn'),
+    withheldVotesBlocks(run),
     runFacts(run),
+    warningBlocks(run),
+    caveatBlocks(run.experiment, run.summary),
+    downtimeTable(run),
+    closingBlocks(run),
+  );
+}
+
+/** Builds `runBlocks` in two parts for a report: the warnings and the table for its first page, and then the rest. */
+export function reportedRunBlocks(run: RunResult): { readonly opening: Block[]; readonly rest: Block[] } {
+  return {
+    opening: blocksOf(withheldVotesBlocks(run), warningBlocks(run), downtimeTable(run)),
+    rest: blocksOf(runFacts(run), caveatBlocks(run.experiment, run.summary), closingBlocks(run)),
+  };
+}
+
+function withheldVotesBlocks({ experiment }: RunResult): Block[] {
+  return text(withheldVotesWarning(settingsOf(experiment), experiment.conditions.down), 'warn');
+}
+
+function warningBlocks({ experiment, summary, caveats = {} }: RunResult): Block[] {
+  return blocksOf(
     text(judgedInWords(caveats, experiment.cluster), caveats.keepsLeader ? 'soft' : 'warn'),
     text(caveatsInWords(caveats, experiment.cluster), 'warn'),
     text(missedPrecisionInWords(experiment.precision, summary), 'warn'),
     text(unfinishedInWords(summary), 'warn'),
-    caveatBlocks(experiment, summary),
-    downtimeTable(run),
+  );
+}
+
+function closingBlocks({ experiment, summary, agreement }: RunResult): Block[] {
+  const { trials, clean, capped, safety, unfinished = 0 } = summary;
+  const of = (some: number) => `${count(some)} of ${plural(trials, 'trial')}`;
+  return blocksOf(
     agreement === null ? text(whyNotCompared(experiment)) : agreementSection(agreement),
     agreement && text(cappedLoadInWords({ ...experiment.cluster, system: experiment.system }), 'soft'),
     text([
@@ -179,6 +202,20 @@ export function agreementSection(agreement: RunAgreement): Block | null {
         ? rows('', all)
         : [...rows(`, clean ${count(clean.trials)}`, clean), ...rows(`, all ${count(all.trials)}`, all)],
     ),
+    text(bothPredictionsInWords(agreement), 'soft'),
     text(adviceOnDifference(agreement)),
   );
+}
+
+/** Says how the two predicted split-vote rates of a run differ, or returns null if they read the same. */
+function bothPredictionsInWords({ predicted, all }: RunAgreement): string | null {
+  const withMachine = all.splitVoteRate.predicted;
+  if (predicted.splitVoteRate === null || withMachine === null) return null;
+  const [alone, here] = [
+    predictedPercent(predicted.splitVoteRate, predicted.elections),
+    predictedPercent(withMachine),
+  ];
+  return alone === here
+    ? null
+    : `The predicted ${alone} is for the settings alone. The model’s ${here} here is another sample, which also has this machine’s delays.`;
 }

@@ -47,7 +47,7 @@ export function electionCount(summary: RunSummary): string {
 }
 
 /** Builds a table with one row per sweep cell, showing each value's 95% confidence interval where known. */
-export function cellsTable({ sweep, cells }: SweepData): Block {
+export function cellsTable({ sweep, cells }: SweepData, which = 'All cells'): Block {
   const axes = sweep.axes.map(axisLook);
   const losses = cellLossesInWords(sweep);
   const metrics = headlinesOf(sweep);
@@ -78,7 +78,7 @@ export function cellsTable({ sweep, cells }: SweepData): Block {
       ...counts.map(([, words]) => words(summary)),
       ...metrics.map((metric) => estimate(metric, summary)),
     ]),
-    'All cells, with 95% CIs where known',
+    `${which}, with 95% CIs where known`,
   );
 }
 

@@ -30,6 +30,7 @@ export function sweepAnswer(
   sweep: Sweep,
   cells: readonly (SweepCell | null)[],
   metric: Metric,
+  isFinished: boolean,
 ): SweepAnswer | null {
   const along = rangeAxis(sweep);
   const answer =
@@ -37,8 +38,9 @@ export function sweepAnswer(
       ? (effectInWords(sweep, cells, metric) ?? withoutEffect(sweep))
       : rangesInWords(sweep, cells, along);
   if (answer === null) return null;
+  const doubt = isFinished ? [] : ['The sweep is unfinished, so this may change.'];
   const remarks = remarksOnSettings(sweep).filter((sentence) => sentence !== answer.why);
-  return { ...answer, why: [answer.why, ...remarks, basisOf(sweep)].join(' ') };
+  return { ...answer, why: [...doubt, answer.why, ...remarks, basisOf(sweep)].join(' ') };
 }
 
 function withoutEffect(sweep: Sweep): SweepAnswer | null {

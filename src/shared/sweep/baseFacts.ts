@@ -8,6 +8,7 @@ import { anyLossInWords, assumptionsInWords } from '../settings/assumptions';
 import { describeSettings } from '../settings/describe';
 import { inSentence } from '../settings/setting';
 import { SETTINGS } from '../settings/settings';
+import { sharedBesidesAssumptions } from '../results/naming';
 import { cellLossesInWords } from './fileLoss';
 import { cellExperiments } from './grid';
 import type { Sweep } from './sweep';
@@ -36,11 +37,17 @@ export function baseFacts(sweep: Sweep): readonly Fact[] {
   return [...shared, ...losses, ['each cell stops', end]];
 }
 
-/** Returns the loss and the phrases of `assumptionsInWords` that hold in every cell, and any assumed write rate. */
+/** The settings that `baseFacts` lists in any case, and the loss, which has words of its own. */
+const NOT_ASSUMPTIONS = (['kind', 'nodes', 'electionTimeout', 'heartbeat', 'loss'] as const).map(
+  (id) => SETTINGS[id].path,
+);
+
+/** Returns the network, the load and the phrases of `assumptionsInWords` that hold in every cell, and any assumed write rate. */
 export function sweepAssumptions(sweep: Sweep): string[] {
   const { base, axes } = sweep;
   const varied = axes.map(({ parameter }) => SETTINGS[parameter].path);
   return [
+    ...sharedBesidesAssumptions([{ experiment: base }], [...varied, ...NOT_ASSUMPTIONS]),
     ...pingLossFacts(sweep).map((fact) => fact.join(' ')),
     ...anyLossInWords(base.cluster, varied),
     ...assumptionsInWords(base, varied),

@@ -1,4 +1,3 @@
-import { text } from 'node:stream/consumers';
 import { beforeEach, describe, expect, it } from 'vitest';
 import {
   comparisonReportPage,
@@ -41,6 +40,16 @@ describe('the report of several runs', () => {
     expect(page).toMatch(/2 runs with\s+100 trials,\s+compared\s+with/);
   });
 
+  it('opens with its answer, one table and one chart', async () => {
+    const runIds = [await recorded('Narrow', 150), await recorded('Wide', 300)];
+    const page = comparisonReportPage(
+      await readComparisonReport(folder, { runIds, baseline: runIds[0]!, trials: 'all' }, BY),
+    );
+    const opening = page.slice(page.indexOf('</header>'), page.indexOf('<section>'));
+    expect(opening.match(/class="lead"|<table|<figure/g)).toEqual(['class="lead"', '<table', '<figure']);
+    expect(opening).toContain('Longer median downtime: B Wide.');
+  });
+
   it('shows the spurious election rates of observed clusters', async () => {
     const watched = { kind: 'steady' as const, downtimeMs: 0, observedMs: 36_000, spuriousElections: 1 };
     const runIds = [
@@ -65,7 +74,7 @@ describe('the report of several runs', () => {
   it('is refused if a run no longer exists', async () => {
     const runIds = [await recorded('a', 150), '2026-01-01T00-00-00Z-gone'];
     await expect(
-      text(exportComparison(folder, { runIds, baseline: runIds[0]!, trials: 'all' }, '1.2.3').open()),
+      exportComparison(folder, { runIds, baseline: runIds[0]!, trials: 'all' }, '1.2.3'),
     ).rejects.toThrow(/There is no run "2026-01-01T00-00-00Z-gone"/);
   });
 });

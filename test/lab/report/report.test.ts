@@ -96,6 +96,25 @@ describe('the report of a run', () => {
     expect(wordsOf(runReportPage(report))).toContain('Leader crash, 5 nodes, 150–300 ms, latency 15 ms');
   });
 
+  it('says how its predicted split-vote rates differ', async () => {
+    const report = await reportOf();
+    const { agreement } = report;
+    const withRates = (alone, withMachine) => ({
+      ...agreement,
+      predicted: { ...agreement.predicted, splitVoteRate: alone },
+      all: { ...agreement.all, splitVoteRate: { ...agreement.all.splitVoteRate, predicted: withMachine } },
+    });
+    const words = wordsOf(runReportPage({ ...report, agreement: withRates(0.059, 0.064) }));
+    expect(words).toContain('The predicted 5.9% is for the settings alone. The model’s 6.4% here');
+    expect(words).toMatch(/per term, 5\.2%\..* from a formula .* The predicted 5\.9% comes from simulating/);
+    expect(runReportPage({ ...report, agreement: withRates(0.059, 0.059) })).not.toContain('settings alone');
+  });
+
+  it('names the network in its first lines, also if it has a name', async () => {
+    const [header] = runReportPage({ ...(await reportOf()), name: 'Rack 4' }).split('</header>');
+    expect(wordsOf(header)).toContain('5 nodes, 150–300 ms, latency 15 ms, write with fsync, PreVote off');
+  });
+
   it('states how many trial attempts were retried', async () => {
     const trials = TRIALS.map((trial) => ({ ...trial, startedOver: trial.trial === 3 ? 2 : 0 }));
     expect(wordsOf(await pageOf({}, trials))).toContain('2 trial attempts were invalidated');

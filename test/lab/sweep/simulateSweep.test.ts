@@ -20,6 +20,8 @@ import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
 import type { SweepExportKind } from '../../../src/shared/sweep/sweepData';
 import { requireWellFormed } from '../../markup';
 import { folderForTest } from '../../folders';
+import { sweepAnswer } from '../../../src/shared/sweep/answer';
+import { headlinesOf } from '../../../src/shared/sweep/readings';
 import { bytesOf } from './bytesOf';
 
 let folder: string;
@@ -189,7 +191,8 @@ describe('a simulated sweep', () => {
     const page = await exported('report');
     requireWellFormed(page);
     expect(page.match(/<figure>/g)).toHaveLength(4);
-    expect(page).toMatch(/The split-vote rate ranges from .* at .* to/);
+    const { headline } = sweepAnswer(log.sweep, log.data.cells, headlinesOf(log.sweep)[0], true);
+    expect(page.replaceAll('\u00a0', ' ')).toContain(`<p class="lead">${headline}</p>`);
     expect(page).not.toMatch(/<script|(?:src|href)=|NaN|undefined/);
     await expect(loadSweep(folder, '../elsewhere')).rejects.toThrow(/There is no sweep/);
   });

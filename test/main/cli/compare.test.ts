@@ -36,7 +36,9 @@ it('compare first names the assumptions that all runs share', async () => {
     runs.push(JSON.parse(out).runFolder);
   }
   const { out } = await raftLab('compare', ...runs);
-  expect(out.split('\n')[3]).toBe('All runs: write 0 ms · CheckQuorum off');
+  expect(out.split('\n')[3]).toBe(
+    'All runs: Leader crash · 5 nodes · 150–300 ms · write 0 ms · CheckQuorum off',
+  );
 });
 
 it.each([

@@ -21,7 +21,7 @@ function answer(
     const values = valuesOf(sweep.axes, i).map((value) => Number.parseFloat(value) || value);
     return { ...cell(i, summaryOf(...values), sweep), stability: stabilityOf(...values) };
   });
-  return sweepAnswer(sweep, cells, metricOf(metric, metricsOf(sweep)));
+  return sweepAnswer(sweep, cells, metricOf(metric, metricsOf(sweep)), true);
 }
 
 /** A summary whose p99 is lowest at the best width. */

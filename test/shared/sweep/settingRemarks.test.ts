@@ -92,7 +92,7 @@ describe('an axis without effect', () => {
     const sweep = sweepOf(base, { [id]: values });
     const cells = cellsOf(sweep);
     const metric = metricOf('p99', metricsOf(sweep));
-    const answer = sweepAnswer(sweep, cells, metric);
+    const answer = sweepAnswer(sweep, cells, metric, true);
     expect(answer?.headline).toBe(headline);
     expect(answer?.why.match(/has no effect/g)).toHaveLength(1);
     expect(kneeLook(sweep, cells, arrange(sweep.axes), metric, DEFAULT_THRESHOLDS)).toMatchObject({
@@ -104,7 +104,7 @@ describe('an axis without effect', () => {
 
   it('leaves the answer to the next axis', () => {
     const sweep = sweepOf(SITES, { latency: '1,50', loss: '0,5%' });
-    const answer = sweepAnswer(sweep, cellsOf(sweep), metricOf('p99', metricsOf(sweep)));
+    const answer = sweepAnswer(sweep, cellsOf(sweep), metricOf('p99', metricsOf(sweep)), true);
     expect(answer?.headline).toMatch(/^Changing loss /);
     expect(answer?.why).toContain('Varying latency has no effect');
   });

@@ -11,6 +11,8 @@ import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 import { findKept, runsTogether } from '../../../terminal/io/kept';
 import { print } from '../../../terminal/io/output';
+import { sharedBesidesAssumptions } from '../../../shared/results/naming';
+import { nameBesideLabel } from '../../../shared/results/runs/title';
 
 export const compare = command({
   takes: severalPaths('runs'),
@@ -32,13 +34,16 @@ async function comparisonAsText(comparison: Comparison, runsFolder: string): Pro
     damage?.settings === 'lost' ? [] : assumptionsInWords(experiment, unknownSettings),
   );
   // The table has a row for each setting that differs.
-  const common = first.filter((phrase) => others.every((other) => other.includes(phrase)));
-  const names = comparison.runs.map(({ name, label, runId }) =>
-    lead({
-      text: `${label.endsWith(name) ? label : `${label}: ${name}`}${runId === comparison.baseline ? ' (baseline)' : ''}`,
-      detail: runId,
-    }),
-  );
+  const common = [
+    ...sharedBesidesAssumptions(infos),
+    ...first.filter((phrase) => others.every((other) => other.includes(phrase))),
+  ];
+  const names = comparison.runs.map((run) => {
+    const { label, runId } = run;
+    const given = nameBesideLabel(run);
+    const name = given === null ? label : `${label}: ${given}`;
+    return lead({ text: `${name}${runId === comparison.baseline ? ' (baseline)' : ''}`, detail: runId });
+  });
   return blocksAsText([
     names,
     common.length > 0 && text(`All runs: ${common.join(' · ')}`, 'soft'),

@@ -1,0 +1,55 @@
+import { readFile } from 'node:fs/promises';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { folderForSuite } from '../folders';
+import { raftLab } from '../main/cli/raftLab';
+import { launchChromium, newPage } from './support';
+
+const PX_PER_MM = 96 / 25.4;
+/** An A4 page without the report's margins. */
+const A4 = { width: Math.floor(176 * PX_PER_MM), height: Math.floor(261 * PX_PER_MM) };
+
+const folder = folderForSuite();
+const CLUSTER = `--engine simulation --latency lognormal:0.6:0.52 --persist lognormal:4:0.87 --load 20 --trials 100 --json --out ${folder}`;
+
+let browser;
+beforeAll(async () => {
+  browser = await launchChromium();
+});
+afterAll(() => browser.close());
+
+async function stored(command) {
+  const { runFolder, folder: sweepFolder } = JSON.parse((await raftLab(`${command} ${CLUSTER}`)).out);
+  return runFolder ?? sweepFolder;
+}
+
+const DESIGNS = [3, 5, 7].flatMap((nodes) =>
+  ['', '--pre-vote', '--check-quorum', '--pre-vote --check-quorum'].map(
+    (options) => `measure --nodes ${nodes} ${options}`,
+  ),
+);
+
+it.each([
+  ['a run with a warning', ['measure --stall 400 --pre-vote --check-quorum --loss 1%']],
+  ['twelve designs', DESIGNS],
+  ['a sweep of six cells', ['sweep --vary election-timeout=150-200,150-300,150-400 --vary nodes=3,5']],
+  [
+    'a sweep with panels',
+    ['sweep --vary timeout-width=100,150,300 --vary nodes=3,5,7 --vary loss=0,1%,2%,3%'],
+  ],
+])('the report of %s has its answer, a table and a chart on the first A4 page', async (_, commands) => {
+  const folders = [];
+  for (const command of commands) folders.push(await stored(command));
+  const path = `${folder}/report.html`;
+  await raftLab(`report ${folders.join(' ')} --out ${path}`);
+  const page = await newPage(browser, { viewport: A4 });
+  await page.emulateMedia({ media: 'print' });
+  await page.setContent(await readFile(path, 'utf8'));
+  const boxes = await Promise.all(
+    ['.lead', 'table', 'figure'].map((part) => page.locator(part).first().boundingBox()),
+  );
+  expect(boxes.toSorted((a, b) => a.y - b.y)).toEqual(boxes);
+  for (const { x, y, width, height } of boxes) {
+    expect(y + height).toBeLessThanOrEqual(A4.height);
+    expect(x + width).toBeLessThanOrEqual(A4.width);
+  }
+});
