@@ -19,7 +19,7 @@ export interface Names {
 }
 
 /** The settings that say how a cluster was measured, and nothing about the cluster. */
-export const METHOD_PATHS = ['engine', 'fast', 'stretch', SETTINGS.trialCap.path];
+export const METHOD_PATHS = ['engine', 'fast', 'flush', 'stretch', SETTINGS.trialCap.path];
 
 const { kind, nodes, electionTimeout, preVote, checkQuorum, persist, latency, places } = SETTINGS;
 /** The settings that are named even at their defaults. */

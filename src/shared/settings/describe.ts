@@ -17,6 +17,8 @@ const always = { ...inFile, listed: 'always' } as const;
 
 const systemName = ({ system }: Experiment): string =>
   system === undefined ? 'Raft Lab' : SYSTEMS[system].name;
+const flushesInFastMode = (experiment: Experiment): boolean =>
+  experiment.fast === true && durabilityOf(experiment) === 'fsync';
 const scheduleInWords = ({ conditions }: Experiment): string =>
   `${plural(conditions.timeline.length, 'fault')} at fixed times`;
 
@@ -86,12 +88,18 @@ const OTHERS: readonly Description[] = [
     isDefault: ({ fast }) => fast !== true,
     read: ({ fast }) => String(fast === true),
     valueInWords: ({ fast }) => (fast === true ? 'on' : 'off'),
-    phrase: (experiment) =>
-      experiment.fast !== true
-        ? 'a process per node'
-        : durabilityOf(experiment) === 'fsync'
-          ? 'fast with flushes'
-          : 'fast',
+    phrase: ({ fast }) => (fast === true ? 'fast' : 'a process per node'),
+  },
+  {
+    ...inFile,
+    label: 'Flush to disk',
+    about: 'Fast mode flushes each write, instead of charging its write time.',
+    path: 'flush',
+    belongsTo: ({ engine, kind }) => engine === 'processes' && kind === 'leader-crash',
+    isDefault: (experiment) => !flushesInFastMode(experiment),
+    read: (experiment) => String(flushesInFastMode(experiment)),
+    valueInWords: (experiment) => (flushesInFastMode(experiment) ? 'on' : 'off'),
+    phrase: (experiment) => (flushesInFastMode(experiment) ? 'with flushes' : 'no flushes'),
   },
   {
     ...inFile,

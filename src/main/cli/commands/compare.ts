@@ -13,6 +13,7 @@ import { findKept, runsTogether } from '../../../terminal/io/kept';
 import { print } from '../../../terminal/io/output';
 import { sharedBesidesAssumptions } from '../../../shared/results/naming';
 import { nameBesideLabel } from '../../../shared/results/runs/title';
+import { runForJson } from '../printed/storedJson';
 
 export const compare = command({
   takes: severalPaths('runs'),
@@ -23,7 +24,11 @@ export const compare = command({
     const found = await Promise.all(names.map((name) => findKept(name, runsFolderOf(flags))));
     const { runsFolder, runIds } = runsTogether(found);
     const comparison = await compareRuns(runsFolder, comparisonOf(runIds, flags));
-    print(flags.json ? JSON.stringify(comparison, null, 2) : await comparisonAsText(comparison, runsFolder));
+    print(
+      flags.json
+        ? JSON.stringify({ ...comparison, runs: comparison.runs.map(runForJson) }, null, 2)
+        : await comparisonAsText(comparison, runsFolder),
+    );
     return 0;
   },
 });

@@ -11,6 +11,7 @@ import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { runLine } from '../printed/library';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { note, print } from '../../../terminal/io/output';
+import { runForJson } from '../printed/storedJson';
 
 export const importTrials = command({
   takes: one('file'),
@@ -29,7 +30,11 @@ export const importTrials = command({
       const runIds = await importFile(folder, path, { version: VERSION }, stop.signal);
       const infos = await fewAtOnce(runIds, (runId) => runInfo(folder, runId));
       if (runIds.length > 1) note(`Imported ${plural(runIds.length, 'run')}.`);
-      print(flags.json ? JSON.stringify({ ...infos[0], runIds }, null, 2) : infos.map(runLine).join('\n'));
+      print(
+        flags.json
+          ? JSON.stringify({ ...infos.map(runForJson)[0], runIds }, null, 2)
+          : infos.map(runLine).join('\n'),
+      );
       return 0;
     } catch (error) {
       if (!stop.signal.aborted) throw error;

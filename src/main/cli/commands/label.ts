@@ -10,6 +10,7 @@ import { json } from '../../../terminal/flags/output';
 import { runLine, sweepLine } from '../printed/library';
 import { findKept } from '../../../terminal/io/kept';
 import { note as printNote, print } from '../../../terminal/io/output';
+import { runForJson, sweepForJson } from '../printed/storedJson';
 
 const FLAGS = {
   name: text('<text>', 'Name of the run or sweep'),
@@ -30,10 +31,10 @@ export const label = command({
     const [parent, id] = [dirname(folder), basename(folder)];
     if (kind === 'run') {
       const info = await relabelRun(parent, { runId: id, ...change });
-      print(flags.json ? JSON.stringify(info, null, 2) : runLine(info));
+      print(flags.json ? JSON.stringify(runForJson(info), null, 2) : runLine(info));
     } else {
       const info = await relabelSweep(parent, { sweepId: id, ...change });
-      print(flags.json ? JSON.stringify(info, null, 2) : sweepLine(info));
+      print(flags.json ? JSON.stringify(sweepForJson(info), null, 2) : sweepLine(info));
     }
     return 0;
   },

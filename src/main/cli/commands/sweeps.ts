@@ -7,6 +7,7 @@ import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { pointToDesktopResults } from '../printed/desktopResults';
 import { sweepLine } from '../printed/library';
 import { note, print } from '../../../terminal/io/output';
+import { sweepForJson } from '../printed/storedJson';
 
 export const sweeps = command({
   takes: several('words'),
@@ -16,7 +17,7 @@ export const sweeps = command({
     await cleanUpAfterKilledLabs(runsFolderOf(flags));
     const folder = sweepsFolderFor(runsFolderOf(flags));
     const found = searchSweeps(await listSweeps(folder), words.join(' '));
-    if (flags.json) print(JSON.stringify(found, null, 2));
+    if (flags.json) print(JSON.stringify(found.map(sweepForJson), null, 2));
     else if (found.length === 0) {
       note(`No sweeps in ${folder}${words.length === 0 ? '' : ' match these words'}.`);
       await pointToDesktopResults('sweeps', runsFolderOf(flags), hasSweeps);

@@ -11,7 +11,7 @@ type Run = Pick<RunInfo, 'name' | 'experiment' | 'unknownSettings'>;
 /** Returns a run's name or, if it is unnamed, a title of its settings that fits the name field. */
 export function titleOfRun(experiment: Experiment): string {
   if (experiment.name !== experiment.kind) return experiment.name;
-  const { shared } = nameResults([{ experiment }], ['engine']);
+  const { shared } = nameResults([{ experiment }], ['engine', 'flush', SETTINGS.observe.path]);
   const whole = shared.join(', ');
   if (whole.length <= LONGEST_NAME) return whole;
   const parts = SETTINGS.kind.isDefault(experiment) ? shared.slice(1) : shared;
