@@ -48,7 +48,7 @@ it.each([
     ['.lead', 'table', 'figure'].map((part) => page.locator(part).first().boundingBox()),
   );
   expect(boxes.toSorted((a, b) => a.y - b.y)).toEqual(boxes);
-  for (const { x, y, width, height } of boxes) {
+  for (const { x, y, width, height } of boxes as Record<'x' | 'y' | 'width' | 'height', number>[]) {
     expect(y + height).toBeLessThanOrEqual(A4.height);
     expect(x + width).toBeLessThanOrEqual(A4.width);
   }

@@ -5,7 +5,7 @@ import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import { durabilityOf, statedWrite, statesZero, withWrite } from './chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from './conditions';
 import { IDEAL, type StatedEnvironment } from './environment';
-import type { Experiment } from './experiment';
+import { experimentSchema, type Experiment } from './experiment';
 
 /**
  * This file converts between a cluster's settings and an experiment. An experiment stores ranges per node as a condition
@@ -73,4 +73,11 @@ export function asExperimentFields(
     conditions: { ...DEFAULT_CONDITIONS, ...conditions, nodeTimeouts: nodeTimeouts ?? [] },
     ...statesZero(persist),
   };
+}
+
+const SIMULATED = experimentSchema.parse({ engine: 'simulation' });
+
+/** Returns the simulation of built-in nodes with these settings, with the stated or the assumed write time. */
+export function simulationOf(settings: ClusterSettings, conditions: Partial<Conditions> = {}): Experiment {
+  return withWrite({ ...SIMULATED, ...asExperimentFields(settings, conditions) }, settings.persist);
 }

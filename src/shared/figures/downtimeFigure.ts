@@ -1,8 +1,7 @@
 import { capitalised, count, duration, plural } from '../basics/format';
 import { ecdf } from '../basics/histogram';
 import type { DowntimeSpread } from '../results/spread';
-import type { Tested } from '../settings/columns';
-import { predictionBeside } from '../pools/setup';
+import { predictionBeside, type Tested } from '../settings/columns';
 import { bandAround, bulkOf, curve, FRACTION_AXIS, timeAxis } from './distribution';
 import { distributionData } from './distributionData';
 import type { Chart } from './plot';

@@ -17,7 +17,8 @@ import { timedFailureOf } from '../systems/system';
 import { same } from '../basics/same';
 import { ASSUMED_STALLS } from '../cluster/machineSettings';
 import { describeAdvised } from '../predict/adviceEnvironment';
-import { NO_FAULTS, testedByPrediction } from '../pools/setup';
+import { simulationOf } from '../experiment/liveSettings';
+import { predictionBeside } from '../settings/columns';
 import { roundTop, ticksOf, type Axis } from './axis';
 import type { Chart, Layer, Plot, Source } from './plot';
 
@@ -69,10 +70,7 @@ function sourceOf(request: AdviceRequest, point: TradePoint): Source {
   const { stalls, writesPerSecond = null } = request.environment;
   const stated = { stalls: same(stalls, ASSUMED_STALLS) ? null : stalls, writesPerSecond };
   const settings = { ...describeAdvised(request), ...timingAt(point, point), ...stated };
-  return {
-    ...testedByPrediction({ settings, system: undefined, own: NO_FAULTS }),
-    predictedSystem: request.system,
-  };
+  return { ...predictionBeside({ experiment: simulationOf(settings) }), predictedSystem: request.system };
 }
 
 /** Returns every setting of a trade-off once, by ascending timeout. A marked one precedes others with its timeout. */

@@ -2,13 +2,12 @@ import { cached } from '../basics/cache';
 import { machineSettingsOf } from '../cluster/machineSettings';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
-import { withWrite } from '../experiment/chargedWrites';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
-import { asExperimentFields, statementOf } from '../experiment/liveSettings';
+import { asExperimentFields, simulationOf, statementOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
 import { timeoutsOf, withTimeouts } from '../predict/advice';
-import type { Tested } from '../settings/columns';
+import { OF_TRIALS, predictionBeside, type Tested } from '../settings/columns';
 import { nonDefaults } from '../settings/describe';
 import { JUDGED_PATHS, SETTINGS } from '../settings/settings';
 import { canonical, same } from '../basics/same';
@@ -39,12 +38,9 @@ export function experimentOf({ settings, system, own }: Setup): Experiment {
 
 /** Returns the experiment that the prediction for a setup stands for, with the stated or the assumed write time. */
 export function predictedExperimentOf(setup: Setup): Experiment {
-  const simulated: Experiment = { ...experimentOf(setup), engine: 'simulation' };
-  return setup.system === undefined ? withWrite(simulated, setup.settings.persist) : simulated;
+  if (setup.system === undefined) return simulationOf(setup.settings, setup.own);
+  return { ...experimentOf(setup), engine: 'simulation' };
 }
-
-/** The settings of an experiment that mean nothing without trials. */
-const OF_TRIALS = ['trialCapMs', 'stretch', SETTINGS.crash.path];
 
 /** Returns the settings behind what happened on the live cluster outside any measurement. */
 export function testedOnLive(setup: Setup): Tested {
@@ -55,11 +51,6 @@ export function testedOnLive(setup: Setup): Tested {
 /** Returns the settings behind the prediction for a setup. */
 export function testedByPrediction(setup: Setup): Tested {
   return predictionBeside({ experiment: predictedExperimentOf(setup) });
-}
-
-/** Returns the settings behind the prediction that a run is compared with. */
-export function predictionBeside({ experiment, unknownSettings = [] }: Tested): Tested {
-  return { experiment, unknownSettings: [...unknownSettings, ...OF_TRIALS], isPredicted: true };
 }
 
 /** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */

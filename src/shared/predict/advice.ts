@@ -6,7 +6,7 @@ import { seedSchema } from '../experiment/fields';
 import type { Proportion } from '../basics/estimates';
 import { MAX_NODES, type NodeId } from '../basics/ids';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
-import { stallsSchema, writeRateSchema, type Stalls } from '../cluster/machineSettings';
+import { stallsSchema, writeRateSchema } from '../cluster/machineSettings';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } from '../cluster/settings';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';

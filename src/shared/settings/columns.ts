@@ -80,6 +80,14 @@ export interface Tested {
   readonly predictedSystem?: SystemId | undefined;
 }
 
+/** The settings of an experiment that mean nothing without trials. */
+export const OF_TRIALS = ['trialCapMs', 'stretch', SETTINGS.crash.path];
+
+/** Returns the settings behind the prediction that a run is compared with. */
+export function predictionBeside({ experiment, unknownSettings = [] }: Tested): Tested {
+  return { experiment, unknownSettings: [...unknownSettings, ...OF_TRIALS], isPredicted: true };
+}
+
 /** Returns the setting columns that a file with these columns lacks. */
 export function columnsBesides(names: readonly string[], among = SETTING_COLUMNS): SettingColumn[] {
   return among.filter(({ name }) => !names.includes(name));

@@ -220,12 +220,13 @@ async function opened({ runsFolder, runId }) {
 }
 
 async function reimported({ runsFolder, runId }) {
-  const { fileName, open } = await exportRun(runsFolder, { runId, kind: 'trials' }, () =>
-    Promise.resolve(''),
-  );
-  const csv = await text(Readable.from(open()));
+  const file = await exportRun(runsFolder, { runId, kind: 'trials' }, () => Promise.resolve(''));
+  const csv = await text(Readable.from(file.open()));
   const elsewhere = folderForTest();
-  return { runsFolder: elsewhere, runId: await importOne(elsewhere, { fileName, text: csv }, BY) };
+  return {
+    runsFolder: elsewhere,
+    runId: await importOne(elsewhere, { fileName: file.fileName, text: csv }, BY),
+  };
 }
 
 const ENTRY_POINTS = {

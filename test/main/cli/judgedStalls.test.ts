@@ -48,7 +48,7 @@ it('a sweep recommends a range that survives its stalls', async () => {
 });
 
 /** Writes a log with three stalls in the given number of hours. */
-function stallLog(name, hours) {
+function stallLog(name, hours: number) {
   const lines = [0, hours / 2, hours].map(
     (hour) =>
       `{"level":"warn","ts":"2026-03-01T${String(hour).padStart(2, '0')}:00:00.000Z","msg":"slow fdatasync","took":"${1200 + hours}ms","expected-duration":"1s"}`,

@@ -6,7 +6,7 @@ import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { spreadOf } from '../../../src/shared/results/spread';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { downtimeShares } from '../../../src/shared/figures/downtimeShares';
-import { predictionBeside } from '../../../src/shared/pools/setup';
+import { predictionBeside } from '../../../src/shared/settings/columns';
 import { comparedFigure, splitRatesFigure } from '../../../src/shared/figures/comparedFigure';
 import { SETTING_COLUMNS } from '../../../src/shared/settings/columns';
 import { THESIS_WAN_SETTINGS } from '../../../src/shared/reference/reference';

@@ -89,8 +89,11 @@ it('a fast sweep of 0.9.0 resumes with the flags that began it', () => {
     fast: true,
   });
   const stored = { ...parseSweep(sweepFile('{}'), 'test'), base };
-  expect(() => requireUnchanged(stored, { fast: true, durability: 'os', persist: '1' })).not.toThrow();
-  expect(() => requireUnchanged(stored, { durability: 'fsync' })).toThrow('--durability');
+  const resumedWith = (flags) => () => {
+    requireUnchanged(stored, flags);
+  };
+  expect(resumedWith({ fast: true, durability: 'os', persist: '1' })).not.toThrow();
+  expect(resumedWith({ durability: 'fsync' })).toThrow('--durability');
 });
 
 it('SIGKILL mode flushes', () => {
