@@ -28,7 +28,7 @@ it.each([
   ['cells.csv', cells.split('\r\n')[0] ?? ''],
 ])('docs/files.md names every column of %s, and no other', (file, header) => {
   const columns = header.trim().split(',');
-  const table = section(file)
+  const table = `${section(file)}${file === 'terms.csv' ? '' : section('Settings')}`
     .split('\n')
     .filter((line) => line.startsWith('| '));
   const named = table.flatMap((line) =>

@@ -4,6 +4,7 @@ import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { poolsOf, wayOf } from '../../../src/shared/pools/pool';
 import { CAPPED, trialWith } from '../../lab/trial/trials';
+import { storedExperimentSchema } from '../../../src/shared/experiment/storedExperiment';
 
 function resultWith(seed: number, trialCapMs: number, slowest = {}) {
   return {
@@ -60,3 +61,25 @@ it('runs with other clocks are not pooled, and ranges with the lab’s own facto
     [['7'], 'fast, no flush'],
   ]);
 });
+
+it.each([
+  ['an assumed write time', {}, 1],
+  ['a stated disk', { persist: 4 }, 4],
+])(
+  'a fast run of 0.9.0 is pooled with a new run of the same cluster that has %s',
+  (_, environment, writeMs) => {
+    const today = parseExperiment(JSON.stringify({ fast: true, seed: 2, environment }), 'test');
+    const { flush: _flush, assumesWrite: _assumesWrite, ...released } = today;
+    const earlier = storedExperimentSchema.parse({
+      ...released,
+      seed: 1,
+      cluster: { ...today.cluster, durability: 'os' },
+      environment: { persist: { kind: 'fixed', ms: writeMs } },
+    });
+    const results = [earlier, today].map((experiment) => ({
+      ...resultWith(experiment.seed, 30_000),
+      experiment,
+    }));
+    expect(poolsOf(results, [], new Map()).map(({ ids }) => ids)).toEqual([['1', '2']]);
+  },
+);
