@@ -153,6 +153,18 @@ describe('the plot', () => {
     );
   });
 
+  it('gives each row of its CSV the settings of its time', () => {
+    const script = new Script().until(1020).commit([1], 1).until(2020);
+    script.cluster = { ...script.cluster, settings: { ...script.cluster.settings, preVote: true } };
+    script.fault('PreVote on', { kind: 'retune' }).until(3020).commit([1], 2).until(4000);
+    const { rows, tested } = historyChart(script.scene()).data();
+    const eras = rows.map(([, seconds], at) => [
+      Number(seconds) >= -1.98,
+      tested[at]?.experiment.cluster.preVote,
+    ]);
+    expect(new Set(eras.map(String))).toEqual(new Set(['false,false', 'true,true']));
+  });
+
   it.each([
     [5, [4, 5], 'partition ABC / DE', 'partition D E | A B C'],
     [25, [1], 'A isolated · 180 ms', 'partition A | 24 nodes · 180 ms'],

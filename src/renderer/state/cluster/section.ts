@@ -5,6 +5,7 @@ import type { MessageTrace } from '../../../shared/cluster/control/toLab';
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { followersOf } from '../../../shared/cluster/recovery';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LaneLog } from './laneLog';
 import { updateLane, type ClusterNews } from './laneUpdates';
 import type { Failover } from './outages';
@@ -64,6 +65,8 @@ export class Section {
   series: ClusterSeries;
   /** Events that have a marker, such as faults and changes of settings. */
   marks: LabEvent[] = [];
+  /** The settings that changes replaced, oldest first, each with the time of its change. */
+  formerSettings: { readonly atMs: number; readonly settings: ClusterSettings }[] = [];
   /** Events of the elections that the lab has timed from a fault. */
   failovers: Failover[] = [];
   splitVotes = new SplitVotes();
@@ -97,6 +100,9 @@ export class Section {
     this.#lastSequence = fresh.at(-1)?.sequence ?? this.#lastSequence;
     this.failovers.push(...fresh.filter(({ failover }) => failover !== undefined));
     if (cluster.term < this.cluster.term) this.splitVotes.restartTerms();
+    const retune = fresh.find(({ kind }) => kind === 'retune');
+    if (retune !== undefined)
+      this.formerSettings.push({ atMs: retune.atMs, settings: this.cluster.settings });
     this.cluster = cluster;
     this.toMs = nowMs;
     for (const event of events) {
@@ -128,6 +134,10 @@ export class Section {
     this.settled = settledPartOf(this);
   }
 
+  settingsAt(ms: number): ClusterSettings {
+    return (this.formerSettings.find(({ atMs }) => ms < atMs) ?? this.cluster).settings;
+  }
+
   /** Returns a copy that later frames do not change. */
   copy(): Section {
     const copy = new Section(this.cluster, this.measured, this.fromMs, this.stretch);
@@ -136,6 +146,7 @@ export class Section {
     for (const [id, { lane, term, commit }] of this.nodes)
       copy.nodes.set(id, { lane: lane.copy(), term: term.copy(), commit: commit.copy() });
     copy.marks = [...this.marks];
+    copy.formerSettings = [...this.formerSettings];
     copy.failovers = [...this.failovers];
     copy.splitVotes = this.splitVotes.copy();
     copy.settled = this.settled;
@@ -191,6 +202,7 @@ export class Section {
     const isKept = ({ atMs }: { readonly atMs: number }): boolean => atMs >= ms;
     this.fromMs = ms;
     this.marks = this.marks.filter(isKept);
+    this.formerSettings = this.formerSettings.filter(isKept);
     this.failovers = this.failovers.filter(isKept);
     this.facts = this.facts.filter(isKept);
     this.splitVotes.forgetBefore(ms);

@@ -4,7 +4,7 @@ import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { useActions } from '../../actions/useActions';
-import { count, duration, inSeries, plural, rangeInWords } from '../../basics/format';
+import { count, duration, inSeries, rangeInWords } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
@@ -52,7 +52,7 @@ const chart = computed(() => {
     colourOf: table.colourOf,
     target: measurement.target,
     setup: tuning.healthy,
-    about: [plural(tuning.settings.nodes, 'node'), 'no faults', ...held.value].join(', '),
+    about: `With ${inSeries(['no faults', ...held.value])}`,
   });
 });
 /** The settings that the curve holds constant, as far as a reader could mistake them. */

@@ -1,5 +1,7 @@
+import { cached } from '../../../shared/basics/cache';
 import { multiplesOf } from '../../../shared/basics/histogram';
 import { nodeLetter } from '../../../shared/basics/ids';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { Chart, ChartData, ChartTable, DrawnFigure, Source } from '../../../shared/figures/plot';
 import { shifted } from '../../../shared/figures/svg';
 import { rangeInWords, UNKNOWN } from '../../basics/format';
@@ -31,7 +33,7 @@ export function historyChart(scene: Scene): Chart<DrawnFigure> {
   return {
     title: TITLE,
     about: `Shaded: no leader.${scene.termsMode === 'lanes' ? ' Solid: leader. Pale: follower. Outlined: candidate.' : ''} The settings are those at the right end.`,
-    sources: () => scene.episodes.slice(-1).map(sourceOf),
+    sources: () => scene.episodes.slice(-1).map((episode) => sourceOf(episode)),
     description: `The role and term of each node, above the ${label}.`,
     draw(width) {
       const { body } = historySvg(scene, width - 2 * EXPORT.margin, EXPORT.height);
@@ -42,19 +44,14 @@ export function historyChart(scene: Scene): Chart<DrawnFigure> {
   };
 }
 
-/** Returns the settings that an episode ends with. Its faults come and go, and are among its events. */
-function sourceOf({ section: { cluster } }: Episode): Source {
+/** Returns an episode's source under the given settings. Its faults come and go, and are among its events. */
+function sourceOf({ section: { cluster } }: Episode, settings = cluster.settings): Source {
   const { experiment, unknownSettings = [] } = testedOnLive({
-    settings: cluster.settings,
+    settings,
     system: cluster.system,
     own: NO_FAULTS,
   });
   return { experiment, unknownSettings: [...unknownSettings, ...FAULT_PATHS] };
-}
-
-/** Returns the time of the last change of settings that an episode shows, or -Infinity. */
-function retunedMs({ section, fromMs }: Episode): number {
-  return section.marks.findLast(({ kind, atMs }) => kind === 'retune' && atMs >= fromMs)?.atMs ?? -Infinity;
 }
 
 function clusterName({ section }: Episode): string {
@@ -88,12 +85,16 @@ function dataOf({ episodes, commitMode }: Scene): ChartData {
         })),
       ),
     ];
-    const [source, sinceMs] = [sourceOf(episode), retunedMs(episode)];
+    const sources = new Map<ClusterSettings, Source>();
+    const sourceAt = (atMs: number): Source => {
+      const settings = section.settingsAt(atMs);
+      return cached(sources, settings, () => sourceOf(episode, settings));
+    };
     return timed
       .sort((a, b) => a.atMs - b.atMs)
       .map(({ atMs, cells }) => ({
         fields: [clusterName(episode), seconds(atMs), ...cells],
-        tested: atMs >= sinceMs ? source : undefined,
+        tested: sourceAt(atMs),
       }));
   });
   const { column } = COMMIT_MODES[commitMode];
