@@ -8,7 +8,7 @@ import { needs } from '../needs';
 import { AppFolder } from './appFolder';
 import { DesktopWindow } from './desktopWindow';
 
-const TABLE = 'ranges-5-nodes-150-300-ms-vs-150-500-ms.csv';
+const TABLE = 'ranges-150-300-ms-vs-150-500-ms-5-nodes-latency-15-ms-load-2-s-fast.csv';
 let folder: AppFolder;
 let window: DesktopWindow;
 const downloads = () => readdir(join(folder.path, 'Downloads'));

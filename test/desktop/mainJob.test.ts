@@ -120,7 +120,9 @@ it('Export and its shortcuts save the measured ranges, and its menu the trials o
     { label: '150-190 ms', best_measured: 'false', current: 'false' },
     { label: '150-500 ms', best_measured: 'true', current: 'true' },
   ]);
-  expect(folder.calls('save').at(-1)).toMatch(/ranges-5-nodes-150-190-ms-vs-150-500-ms\.csv$/);
+  expect(folder.calls('save').at(-1)).toMatch(
+    /ranges-150-190-ms-vs-150-500-ms-5-nodes-latency-15-ms-load-2-s-fast\.csv$/,
+  );
   expect(await window.export('Export')).toEqual(ranges);
   for (const key of ['e', 'ControlOrMeta+e']) expect(await window.exportByKey(key)).toEqual(ranges);
   const trials = await window.exportTrials();

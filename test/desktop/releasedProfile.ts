@@ -4,7 +4,7 @@ import type { DesktopWindow } from './desktopWindow';
 
 const RELEASED = join(import.meta.dirname, '../fixtures/released/format-8');
 export const RUN_ID = '2027-01-01T02-50-21Z-capped';
-export const FILE_NAME = 'capped-5-nodes-150-300-ms';
+export const FILE_NAME = 'capped-5-nodes-150-300-ms-latency-15-ms-loss-40-time-cap-400-ms-simulated';
 
 /** Fills a folder with the runs, sweeps and settings that 0.5.0 stored. */
 export async function copyReleasedTo(folder: string): Promise<void> {
@@ -12,8 +12,11 @@ export async function copyReleasedTo(folder: string): Promise<void> {
     await cp(join(RELEASED, name), join(folder, name), { recursive: true });
 }
 
+/** The released run in the list, where its settings follow its name. */
+export const releasedRunIn = (window: DesktopWindow) => window.button(/^capped\b/);
+
 export async function openReleasedRun(window: DesktopWindow): Promise<void> {
   await window.button('Runs').click();
-  await window.page.getByText('capped', { exact: true }).click();
+  await releasedRunIn(window).click();
   await window.field('Name of the run').waitFor();
 }

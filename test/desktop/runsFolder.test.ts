@@ -6,7 +6,7 @@ import { listRuns } from '../../src/lab/runs/library';
 import { expectEvent } from '../e2e/labWindow';
 import { AppFolder } from './appFolder';
 import { DesktopWindow } from './desktopWindow';
-import { copyReleasedTo, openReleasedRun, RUN_ID } from './releasedProfile';
+import { copyReleasedTo, openReleasedRun, releasedRunIn, RUN_ID } from './releasedProfile';
 
 const expectFolder = (window: DesktopWindow, path: string) =>
   window.page.getByText(`Runs folder: ${path}`, { exact: true }).waitFor();
@@ -20,7 +20,7 @@ it('Runs names its folder, and switches to the clone’s and back', async () => 
   await expectFolder(window, folder.runs);
   await window.button('Switch to the command line’s runs').first().click();
   await expectFolder(window, join(root, 'runs'));
-  await window.page.getByText('capped', { exact: true }).waitFor();
+  await releasedRunIn(window).waitFor();
   await window.chooseInMenu('showRunsFolder');
   expect(folder.calls('shown')).toEqual([join(root, 'runs')]);
   await window.button('Switch to the app’s runs').click();

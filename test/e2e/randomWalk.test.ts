@@ -123,7 +123,7 @@ class Walk {
     const { window, setup } = this;
     const faults = window.field('Faults of the live cluster');
     const matching = this.runs.filter((run) => keyOf(run) === keyOf(setup)).map(({ runId }) => runId);
-    const fault = setup.fault === null ? '' : `A ${setup.fault}, `;
+    const fault = setup.fault === null ? '' : `, A ${setup.fault}`;
     const state =
       matching.length === 0 ? 'Not measured' : matching.length === 1 ? 'Run' : `${matching.length} runs`;
     await expect
@@ -132,7 +132,9 @@ class Walk {
     await expect.poll(() => window.page.locator('[data-node]').count()).toBe(setup.nodes);
     await expect
       .poll(() => window.subject.textContent())
-      .toContain(`${state} Leader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}latency`);
+      .toContain(
+        `${state} Leader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, latency 15 ms${fault} `,
+      );
     expect(await window.field('to').inputValue()).toBe(`${setup.maxMs}`);
     await expect.poll(() => window.ranges.count()).toBe(new Set(this.listed.map(keyOf)).size);
     expect(await window.measuredRate.count()).toBe(Math.min(1, matching.length));

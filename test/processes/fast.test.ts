@@ -105,7 +105,7 @@ it('measure --fast stops at its precision, reports its crash mode, and matches i
   const mean = new BoundedMean();
   for (const ms of addedMs) mean.add(ms);
   expect(result.addedDelay.meanMs).toBeCloseTo(mean.meanMs!, 1);
-  expect(rows[0]).toMatchObject({ durability: 'os', conditions: 'durable write 1 ms' });
+  expect(rows[0]).toMatchObject({ durability: 'os', conditions: 'disk 1 ms (assumed)' });
   // A request and a vote take 15 ms each, and each follows a write of 1 ms.
   const direct = rows.filter((row) => row['terms_used'] === '1' && row['clean'] === 'true');
   expect(direct).not.toEqual([]);
