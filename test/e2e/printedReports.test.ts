@@ -29,7 +29,10 @@ const DESIGNS = [3, 5, 7].flatMap((nodes) =>
 );
 
 it.each([
-  ['a run with a warning', ['measure --stall 400 --pre-vote --check-quorum --loss 1%']],
+  [
+    'a run with several warnings',
+    ['measure --stall 400 --pre-vote --check-quorum --loss 1% --precision 0.1% --trial-cap 400'],
+  ],
   ['twelve designs', DESIGNS],
   ['a sweep of six cells', ['sweep --vary election-timeout=150-200,150-300,150-400 --vary nodes=3,5']],
   [

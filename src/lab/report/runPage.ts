@@ -4,6 +4,7 @@ import { propertyTable } from '../../shared/blocks/safetyBlocks';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
 import { resultsOf } from '../../shared/safety/safetyReport';
 import { assumptionsInWords } from '../../shared/settings/assumptions';
+import { givenNameOf } from '../../shared/results/runs/title';
 import { sharedBesidesAssumptions } from '../../shared/results/naming';
 import { GLOSSARY } from './glossary';
 import { headline } from './headline';
@@ -19,8 +20,9 @@ export function runReportPage(report: RunReport): string {
   const { engine, kind } = experiment;
   const { observes, elects } = KIND_TRAITS[kind];
   const isSimulated = engine === 'simulation';
+  const inTitle = givenNameOf({ name, experiment }) === null ? name.split(', ') : [];
   const settings = [
-    ...sharedBesidesAssumptions([file], ['kind']),
+    ...sharedBesidesAssumptions([file], ['kind']).filter((phrase) => !inTitle.includes(phrase)),
     ...assumptionsInWords(experiment, file.unknownSettings, summary),
   ];
   const { caveats = {} } = report;
@@ -38,7 +40,7 @@ export function runReportPage(report: RunReport): string {
     ],
     title: name,
     about: [
-      `${trialsInWords(kind, summary.trials)}${isSimulated ? ', in virtual time' : ''}. ${settings.join(', ')}.`,
+      `${trialsInWords(kind, summary.trials)}${isSimulated ? ', in virtual time' : ''}: ${settings.join(', ')}.`,
       damage?.words ?? null,
     ],
     tags,

@@ -77,7 +77,7 @@ footer { margin-top: 44px; padding-top: 12px; border-top: 1px solid var(--line);
 @page { margin: 17mm 17mm 19mm; @bottom-right { content: counter(page) ' / ' counter(pages); font: 9pt sans-serif; color: #525b6b; } }
 @media print {
   body { max-width: none; padding: 0; font-size: 10.5pt; line-height: 1.45; }
-  h1 { font-size: 22pt; }
+  h1 { font-size: 18pt; }
   header .about, .lead { font-size: 11.5pt; }
   h2 { margin-top: 22pt; font-size: 14pt; }
   table, figcaption, .figures, .facts { font-size: 8.8pt; }
@@ -88,6 +88,6 @@ footer { margin-top: 44px; padding-top: 12px; border-top: 1px solid var(--line);
   body > .wide .long tbody th { width: auto; }
   body > .wide :is(th, td) { padding-block: 2pt; }
   body > figure { margin: 8pt 0; }
-  body > figure svg { max-height: 82mm; }
+  body > figure svg { max-height: 68mm; }
 }
 `;
