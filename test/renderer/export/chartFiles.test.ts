@@ -108,6 +108,10 @@ describe('an exported picture', () => {
       ON_LIVE,
     ],
     [
+      `With 95% CIs. Leader crash, 3 nodes, 150–300 ms, ${SHARED} No PreVote: 500 trials; PreVote: 500 trials. All in simulation.`,
+      splitRatesFigure(COMPARED.slice(0, 2)),
+    ],
+    [
       `With 95% CIs. Leader crash, 150–300 ms, ${SHARED} Varied: nodes and PreVote. 4000 trials in simulation.`,
       splitRatesFigure([...COMPARED, ...COMPARED]),
     ],
