@@ -96,9 +96,12 @@ it('a range takes one line with its heartbeat and tag, and leaves the curves roo
   await expect.poll(() => heightOf('.curve .area')).toBeGreaterThanOrEqual(120);
 });
 
-it('the summary of a measured latency is whole at every width', async () => {
-  await window.set('Latency within a site', 'empirical:11.2/11.4/11.9');
-  await window.page.locator('.settings .summary', { hasText: 'median 11.4 ms' }).waitFor();
+it.each([
+  ['empirical:11.2/11.4/11.9', '11.4 ms, p99 11.9'],
+  ['lognormal:0.6:0.5+0.1%:lognormal:400:1', '0.6 ms, spikes'],
+])('the summary of the latency %s is whole at every width', async (latency, summary) => {
+  await window.set('Latency within a site', latency);
+  await window.page.locator('.settings .summary', { hasText: summary }).waitFor();
   for (const width of [SMALLEST.width, 1280, LAPTOP.width]) {
     await window.page.setViewportSize({ ...LAPTOP, width });
     const cutPx = () =>

@@ -12,6 +12,13 @@ export function delayInShort(d: Distribution): string {
   return `${rounded(medianOf(d))} ms (p99 ${rounded(shownP99Ms(d))})`;
 }
 
+/** Formats a delay for a narrow field, as two parts that each fit a line: "4 ms, p99 30", "15 ms, spikes". */
+export function delayInField(d: Distribution): string {
+  const median = `${rounded(medianOf(d))}\u00a0ms`;
+  if (d.kind === 'fixed') return median;
+  return `${median}, ${d.kind === 'spikes' ? 'spikes' : `p99\u00a0${rounded(shownP99Ms(d))}`}`;
+}
+
 /** Rounds a delay to three significant digits, but no further than to whole ms. */
 function rounded(ms: number): string {
   return ms < 100 ? threeDigits(ms) : ms.toFixed(0);

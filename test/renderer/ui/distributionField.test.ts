@@ -52,7 +52,7 @@ describe('a delay field', () => {
 
   it('summarises a long value, but keeps all of it for editing and in the tooltip', async () => {
     const { wrapper, input } = field({ kind: 'lognormal', medianMs: 0.75, sigma: 0.5175 });
-    expect(wrapper.get('.summarised .summary').text()).toBe('0.75\u00a0ms (p99 2.5)');
+    expect(wrapper.get('.summarised .summary').text()).toBe('0.75\u00a0ms, p99\u00a02.5');
     expect(input.element.value).toBe('lognormal:0.75:0.5175');
     expect(input.attributes('aria-description')).toContain('lognormal:0.75:0.5175 ms.');
     await input.setValue('uniform:30:40');

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue';
 import type { DelayFile } from '../../../shared/delays/delayFile';
-import { delayInShort } from '../../../shared/delays/delayWords';
+import { delayInField, delayInShort } from '../../../shared/delays/delayWords';
 import {
   distributionLabel,
   formatDistribution,
@@ -64,7 +64,7 @@ watch(text, () => {
 
 /** Short form of a long delay text, shown until the field is focused. Empty if the text fits. */
 const summary = computed(() =>
-  text.value.length > FITTING_LENGTH[props.narrow ? 'narrow' : 'usual'] ? delayInShort(model.value) : '',
+  text.value.length > FITTING_LENGTH[props.narrow ? 'narrow' : 'usual'] ? delayInField(model.value) : '',
 );
 const wholeTip = computed(
   () => readAs.value || `${summary.value && `${text.value} ms. `}${props.tip} Examples: ${FORMS}.`,
@@ -117,7 +117,7 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
     @input="fileProblem = ''"
     @keydown.esc="fileProblem = ''"
   >
-    <span v-if="summary" class="summary" aria-hidden="true">{{ summary.replace(' ms', '\u00a0ms') }}</span>
+    <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
     <DelayFileButton
       :label="label"
       title="Load measured delays from a file, such as a CSV file, the output of a tool or a Prometheus histogram"
