@@ -4,6 +4,7 @@ export function withAllWords<T>(
   query: string,
   textsOf: (item: T) => readonly string[],
 ): T[] {
+  if (query.trim() === '') return [...items];
   const matches = searchFor(query);
   return items.filter((item) => matches(searchedText(textsOf(item))));
 }

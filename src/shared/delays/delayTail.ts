@@ -1,6 +1,6 @@
+import { once } from '../basics/cache';
 import type { Distribution } from './distribution';
 import { unreachable } from '../basics/errors';
-import { same } from '../basics/same';
 import { firstIndex, histogramQuantile, histogramTail } from './histogram';
 
 const HALVINGS = 60;
@@ -107,7 +107,11 @@ export function delayWithTail(
 export function shownP99Ms(d: Distribution): number {
   if (d.kind === 'fixed') return d.ms;
   const rounded = (digits: number): number => Number(p99Of(d).toPrecision(digits));
-  const restores = (digits: number): boolean => same(delayWithTail(medianOf(d), rounded(digits)), d);
+  if (d.kind !== 'lognormal') return rounded(3);
+  const restores = (digits: number): boolean => {
+    const restored = delayWithTail(d.medianMs, rounded(digits));
+    return restored.kind === 'lognormal' && restored.sigma === d.sigma;
+  };
   return rounded(!restores(3) && restores(4) ? 4 : 3);
 }
 
@@ -134,9 +138,16 @@ export function normalTail(z: number): number {
   return density / fraction;
 }
 
-/** Returns the standard normal quantile Φ⁻¹(p), found by bisection. @param p strictly between 0 and 1 */
+/** Every name of a delay needs this quantile, and a list may have thousands of names. */
+const quantile99 = once(() => bisectedQuantile(0.99));
+
+/** Returns the standard normal quantile Φ⁻¹(p). @param p strictly between 0 and 1 */
 export function normalQuantile(p: number): number {
   if (p === 0.5) return 0;
+  return p === 0.99 ? quantile99() : bisectedQuantile(p);
+}
+
+function bisectedQuantile(p: number): number {
   let low = -40;
   let high = 40;
   for (let i = 0; i < HALVINGS; i++) {

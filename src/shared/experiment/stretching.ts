@@ -66,7 +66,7 @@ export function trialWaits({ cluster, conditions }: Experiment): {
 
 /** Returns the factor that the lab chooses for an experiment's settings. */
 export function usualStretch(experiment: Experiment): number {
-  return factorFor(experiment, electionMs(experiment, awaitedTimeoutMs(experiment)));
+  return factorFor(experiment, () => electionMs(experiment, awaitedTimeoutMs(experiment)));
 }
 
 /**
@@ -74,18 +74,18 @@ export function usualStretch(experiment: Experiment): number {
  * timeout even if elections await a later one.
  */
 export function unrecordedStretch(experiment: Experiment): number {
-  return factorFor(experiment, electionMs(experiment));
+  return factorFor(experiment, () => electionMs(experiment));
 }
 
 /**
  * Returns the smallest whole factor at which a vote request lasts `ENOUGH_ABSORBED_MS`, unless the trial's length or
  * `MAX_STRETCH` allows only less. A trial of 250 ms allows a factor of 6, and one of a second allows 3.
  */
-function factorFor(experiment: Experiment, electedMs: number): number {
+function factorFor(experiment: Experiment, electedMs: () => number): number {
   if (experiment.fast !== true || whyNotStretched(experiment) !== null) return 1;
   const { faultMs, commandMs } = trialWaits(experiment);
   const needed = Math.ceil(ENOUGH_ABSORBED_MS / absorbableMs(experiment));
-  const trialMs = Math.max(faultMs + electedMs, commandMs / 2);
+  const trialMs = Math.max(faultMs + electedMs(), commandMs / 2);
   const bearable = Math.floor(Math.sqrt(BEARABLE_MS / trialMs));
   return Math.max(1, Math.min(MAX_STRETCH, needed, bearable));
 }

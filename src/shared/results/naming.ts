@@ -51,6 +51,14 @@ interface Part {
 
 const partsByExperiment = new WeakMap<Experiment, readonly Part[]>();
 
+const usualBySystem = new Map<Experiment['system'], readonly string[]>();
+
+/** Returns the usual value of each setting of `NAMED`. */
+function usualValuesOf(system: Experiment['system']): readonly string[] {
+  const usual = system === undefined ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) };
+  return NAMED.map(({ read }) => read(usual));
+}
+
 const unusual = (phrase: string): Part => ({ phrase, exact: phrase, isUsual: false });
 
 /** Returns a result's part for each setting of `NAMED`. */
@@ -61,11 +69,10 @@ function partsOf({
   predictedSystem,
 }: Tested): readonly Part[] {
   const known = cached(partsByExperiment, experiment, () => {
-    const { system } = experiment;
-    const usual = system === undefined ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) };
-    return NAMED.map((setting): Part => {
+    const usual = cached(usualBySystem, experiment.system, usualValuesOf);
+    return NAMED.map((setting, at): Part => {
       const [phrase, value] = [setting.phrase(experiment), setting.read(experiment)];
-      const isUsual = setting.isUsual?.(experiment) ?? value === setting.read(usual);
+      const isUsual = setting.isUsual?.(experiment) ?? value === usual[at];
       return { phrase, exact: `${phrase} ${value}`, isUsual: isUsual && !ALWAYS.includes(setting) };
     });
   });

@@ -23,7 +23,9 @@ export function titleOfRun(experiment: Experiment): string {
 
 /** Returns the name that the user gave a run, or null if it has a generated title. */
 export function givenNameOf({ name, experiment }: Run): string | null {
-  return name === titleOfRun({ ...experiment, name: experiment.kind }) ? null : name;
+  // The phrases of an experiment are cached by its identity, which a copy would lose.
+  const unnamed = experiment.name === experiment.kind ? experiment : { ...experiment, name: experiment.kind };
+  return name === titleOfRun(unnamed) ? null : name;
 }
 
 /**
