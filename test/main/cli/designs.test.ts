@@ -56,6 +56,12 @@ it('the report says the shared settings once, below a short title', async () => 
   expect(page.slice(0, page.indexOf('<section>')).match(/disk 4\sms \(p99 30\.3\)/g)).toHaveLength(1);
 });
 
+it('the list of runs says each setting of a run once', async () => {
+  const [first] = (await raftLab(`runs --runs ${folder} pre-vote`)).out.split('\n');
+  expect(first).toMatch(/^Leader crash {2}.* · write 4\sms \(p99 30\.3\) · PreVote on/);
+  expect(first.match(/nodes|PreVote|30\.3/g)).toHaveLength(3);
+});
+
 it('a name that was given later survives an export and an import, and no name is made up', async () => {
   const elsewhere = join(folder, 'elsewhere');
   const before = JSON.parse((await raftLab(`label ${runs[0]} --json --name`, 'Zürich, "rack 4"')).out);

@@ -8,6 +8,8 @@ import { progressInWords } from '../../../shared/sweep/sweepList';
 import { settingsLine } from './measure';
 import { decimal } from '../../../shared/blocks/cells';
 import type { Labelled } from '../../../shared/results/labels';
+import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { givenNameOf } from '../../../shared/results/runs/title';
 import { whyNoRate } from '../../../shared/results/headlineRate';
 import { inexactSettingsInWords, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
 import { colors } from '../../../terminal/io/colours';
@@ -32,8 +34,10 @@ export function runLine(info: RunInfo): string {
     splitVoteRate?.value == null || whyNoRate(experiment.kind, summary) !== null
       ? UNKNOWN
       : `${percent(splitVoteRate.value)} (${interval(splitVoteRate)})`;
+  // A generated name would repeat the settings beside it.
+  const name = givenNameOf(info) ?? KIND_WORDS[experiment.kind].title;
   return [
-    `${headLine(info, marks)}  ${colors.dim(settings)}`,
+    `${headLine({ ...info, name }, marks)}  ${colors.dim(settings)}`,
     `  ${colors.dim(plainLine(runId))}`,
     ...(damage === null ? [] : [`  ${damage.words}`]),
     ...(unknown === null ? [] : [`  ${unknown}`]),
