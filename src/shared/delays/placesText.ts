@@ -1,8 +1,8 @@
 import { MAX_NODES } from '../basics/ids';
 import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
-import { p99Of } from './delayTail';
-import { delayInWords } from './delayWords';
+import { medianOf, p99Of } from './delayTail';
+import { delayInShort, delayInWords } from './delayWords';
 import { distributionLabel, formatDistribution, parseDistribution, type Distribution } from './distribution';
 import {
   isSite,
@@ -99,6 +99,19 @@ export function placesInWords(places: Places): string {
       ? `${roundTripInWords(first[2])} apart`
       : pairs.map(([a, b, delay]) => `${a}–${b} ${roundTripInWords(delay)}`).join(', ');
   return `${sites} (${apart})`;
+}
+
+/** Describes sites for a name. Differing round trips are given as a range: "a ×2, b, c (17–95 ms apart)". */
+export function placesInName(places: Places): string {
+  const delays = everyRoundTrip(places).flatMap(([a, b, delay]) => (a === b ? [] : delay));
+  if (new Set(delays.map(formatDistribution)).size < 2) return placesInWords(places);
+  const sites = [...new Set(places.sites)].map((site) => {
+    const nodes = places.sites.filter((other) => other === site).length;
+    return nodes === 1 ? site : `${site} ×${nodes}`;
+  });
+  const medians = delays.map(medianOf);
+  const apart = delayInShort({ kind: 'uniform', minMs: Math.min(...medians), maxMs: Math.max(...medians) });
+  return `${sites.join(', ')} (${apart} apart)`;
 }
 
 /** Gives a lognormal round trip by its p99, which is shorter and easier to check than its σ. */

@@ -5,6 +5,7 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { nameResults } from '../../../src/shared/results/naming';
 import { LISTED_PATHS } from '../../../src/shared/results/runs/listing';
 import { SETTING_IDS } from '../../../src/shared/settings/setting';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { SETTINGS } from '../../../src/shared/settings/settings';
 import { expandValues } from '../../../src/shared/sweep/values';
 
@@ -32,6 +33,14 @@ it('values that round to the same words get different labels', () => {
   expect(nameResults([result({}, '4.001'), result({}, '4.002')]).labels).toEqual([
     ['disk 4 ms (variant 1)'],
     ['disk 4 ms (variant 2)'],
+  ]);
+});
+
+it('sites are named with the range of their round trips', () => {
+  const inSites = (text) => result({ nodes: 4, places: parsePlaces(text) });
+  expect(nameResults([inSites('a+a+b+c@a:b=80@a:c=95@b:c=17'), inSites('a+a+b+c@70')]).labels).toEqual([
+    ['a ×2, b, c (17–95 ms apart)'],
+    ['a, a, b, c (70 ms apart)'],
   ]);
 });
 
