@@ -59,7 +59,8 @@ function latencyOf(run: RunInfo): string {
   if (run.damage?.settings === 'lost') return UNKNOWN;
   if (hasUnknownLinks(run)) return 'unknown';
   const { cluster } = run.experiment;
-  return hasLatencyLink(cluster) ? delayInShort(cluster.latency) : 'by site';
+  if (!hasLatencyLink(cluster)) return 'by site';
+  return `${delayInShort(cluster.latency)}${cluster.places ? ' in a site' : ''}`;
 }
 
 function cellsOf(run: RunInfo): readonly string[] {
@@ -141,9 +142,19 @@ th {
   max-width: 0;
 }
 
+.called {
+  flex-wrap: wrap;
+  gap: 1px 6px;
+  padding: 5px 0;
+}
+
+.called :deep(.mark) {
+  margin-left: 0;
+}
+
 /* A name wraps, because its last word may be all that tells two runs apart. */
 .item-table .name {
-  padding: 5px 0;
+  padding: 0;
   white-space: normal;
   overflow-wrap: anywhere;
   text-align: left;

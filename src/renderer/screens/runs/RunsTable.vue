@@ -171,7 +171,7 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
 
 <style scoped>
 .scroller {
-  --side: 10px;
+  --side: 8px;
 
   height: 100%;
   overflow: auto;
