@@ -35,7 +35,7 @@ import { CLUSTER_FLAGS } from './cluster';
 import { builtInWords, whyNoMemberTimeouts } from './memberTimeouts';
 import { precision, within } from './precision';
 import { settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
-import { withLoggedStalls } from './stall';
+import { withLoggedStalls } from './fileRates';
 
 const MOST_CLUSTERS = 16;
 

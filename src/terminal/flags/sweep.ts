@@ -34,7 +34,7 @@ import { notePingFiles } from './pingFiles';
 import { filesOfFlags, nodesForSites } from './settings';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
-import { sweepWithLoggedStalls } from './stall';
+import { sweepWithLoggedStalls } from './fileRates';
 import { reportUnusedFlags } from './unusedFlags';
 import { precision, within } from './precision';
 

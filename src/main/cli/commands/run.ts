@@ -4,7 +4,7 @@ import { withFileLoss } from '../../../shared/sweep/fileLoss';
 import { command, one } from '../../../terminal/commandLine/command';
 import { fileReader } from '../../../terminal/flags/delay';
 import { notePingFiles } from '../../../terminal/flags/pingFiles';
-import { withLoggedStalls } from '../../../terminal/flags/stall';
+import { withLoggedStalls } from '../../../terminal/flags/fileRates';
 import { note } from '../../../terminal/io/output';
 import { defaultTrialsFor, measureAndPrint, RESULT_FLAGS } from './measure';
 

@@ -9,7 +9,7 @@ import { sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
 import { sweepCaveats } from '../../../lab/sweep/sweepCaveats';
 import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
-import { sweepWithLoggedStalls } from '../../../terminal/flags/stall';
+import { sweepWithLoggedStalls } from '../../../terminal/flags/fileRates';
 import { instantWritesRemark } from '../printed/instantWrites';
 import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
