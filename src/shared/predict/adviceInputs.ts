@@ -86,7 +86,7 @@ export function resolveInputs(
   const { loss: highestLoss, episode } = worstOf(pings);
   const lowestLoss = Math.min(...pings.flatMap((file) => file?.facts?.loss ?? []));
   const loss = numberInput(given.loss, highestLoss);
-  const writeRate = numberInput(given.writesPerSecond, rateIn(persist, 'count', 1000, MAX_WRITES_PER_SECOND));
+  const writeRate = numberInput(given.writesPerSecond, measuredWritesPerSecond(persist));
   const stallRate = numberInput(given.stallsPerDay, loggedStallsPerDay(stall));
   const syncs = persist && (persist.facts ? persist.facts.count : sampleCount(persist.delay));
   const observed = given.observed ?? observationIn(persist) ?? observationIn(stall);
@@ -125,6 +125,11 @@ export function resolveInputs(
 /** Returns the stalls per day in a log of stalls, or undefined if it does not tell. */
 export function loggedStallsPerDay(log: DelayInput | undefined): number | undefined {
   return rateIn(log, 'count', MS_PER_DAY, MAX_STALLS_PER_DAY);
+}
+
+/** Returns the syncs per second in a file of write times, such as a metrics page, or undefined if it does not tell. */
+export function measuredWritesPerSecond(file: DelayInput | undefined): number | undefined {
+  return rateIn(file, 'count', 1000, MAX_WRITES_PER_SECOND);
 }
 
 /** @throws LabError `bad-file` if a file shows more loss than the advisor models */

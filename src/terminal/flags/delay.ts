@@ -27,14 +27,14 @@ export function delay(about: string): Flag<Distribution | undefined> {
   return flag('<delay>', about, (text, name) => delayIn(text, name, 'write').delay);
 }
 
-/** The latency, the sites or the stalls as text, with the samples of their files, and those files. */
+/** The latency, the sites, the write time or the stalls as text, with the samples of their files, and those files. */
 export interface GivenText {
   readonly text: string;
   readonly files: readonly NamedFile[];
 }
 
-/** Defines a flag for a one-way network delay, or for stalls. Round-trip times read from a file are halved. */
-export function delayWithFile(role: 'latency' | 'stall', about: string): Flag<GivenText | undefined> {
+/** Defines a delay flag that keeps its file. Round-trip times read from a file are halved. */
+export function delayWithFile(role: DelayRole, about: string): Flag<GivenText | undefined> {
   return flag('<delay>', about, (text, name) => {
     const given = delayIn(text, name, role);
     return { text: formatDistribution(given.delay), files: 'name' in given ? [given] : [] };

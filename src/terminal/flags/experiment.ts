@@ -34,8 +34,8 @@ import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { builtInWords, whyNoMemberTimeouts } from './memberTimeouts';
 import { precision, within } from './precision';
-import { settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
-import { withLoggedStalls } from './fileRates';
+import { filesWithRates, settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
+import { withFileRates } from './fileRates';
 
 const MOST_CLUSTERS = 16;
 
@@ -172,7 +172,7 @@ export function experimentOf(
   requireTaken(settings, given, parsed.data);
   const isFlushChosen = flags.durability !== undefined || isDurabilityVaried;
   const write = flags.persist === undefined ? null : parsed.data.environment.persist;
-  const experiment = withFlush(withLoggedStalls(parsed.data, flags.stall?.files ?? []), isFlushChosen, write);
+  const experiment = withFlush(withFileRates(parsed.data, filesWithRates(flags)), isFlushChosen, write);
   return flags.trialCap === undefined ? withDefaultCap(experiment) : experiment;
 }
 

@@ -18,11 +18,14 @@ import { requireJitterFits } from './jitter';
 
 /** A flag derived from an entry in `SETTINGS`. Its value is the setting as text, or undefined if not given. */
 export type SettingFlag = Flag<string | undefined>;
+/** The delays whose file may also tell a rate. */
+type WithRate = 'persist' | 'stall';
 export type SettingTexts = Partial<
-  Readonly<Record<Exclude<SettingId, 'latency' | 'places' | 'stall'> | 'nodeTimeout', string | undefined>>
+  Readonly<Record<Exclude<SettingId, 'latency' | 'places' | WithRate> | 'nodeTimeout', string | undefined>>
 > & {
   readonly latency?: GivenText | undefined;
   readonly places?: GivenText | undefined;
+  readonly persist?: GivenText | undefined;
   readonly stall?: GivenText | undefined;
   readonly jitter?: number | undefined;
 };
@@ -30,9 +33,9 @@ export type SettingTexts = Partial<
 const DEFAULTS = experimentSchema.parse({});
 const HALF = '50%';
 
-type SettingFlags = Readonly<Record<Exclude<SettingId, 'stall'>, SettingFlag>> & {
-  readonly stall: Flag<GivenText | undefined>;
-};
+type SettingFlags = Readonly<
+  Record<Exclude<SettingId, WithRate>, SettingFlag> & Record<WithRate, Flag<GivenText | undefined>>
+>;
 
 export function settingFlags(isWanted: (setting: Setting) => boolean): SettingFlags {
   const entries = SETTING_IDS.flatMap((id) => {
@@ -70,6 +73,8 @@ function settingSwitch(id: SettingId): SettingFlag {
 function settingDelay(id: SettingId): SettingFlag | SettingFlags['stall'] {
   if (id === 'stall')
     return describeDefault(usualOf(id), delayWithFile(id, `${meaningOf(id)}, or empirical:FILE with a log`));
+  if (id === 'persist')
+    return describeDefault(usualOf(id), delayWithFile('write', `${meaningOf(id)}, or empirical:FILE`));
   const { read, ...rest } = delay(`${meaningOf(id)}, or empirical:FILE`);
   const asText = (texts: readonly string[], name: string): string | undefined => {
     const value = read(texts, name);
@@ -93,6 +98,7 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
     ...flags,
     latency: flags.latency?.text,
     places: flags.places?.text,
+    persist: flags.persist?.text,
     stall: flags.stall?.text,
     loss: flags.loss ?? (base === undefined ? String(lossOf(filesOfFlags(flags))) : undefined),
     nodes: flags.nodes ?? nodesForSites(flags),
@@ -115,6 +121,10 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
 
 export function filesOfFlags({ latency, places }: Pick<SettingTexts, 'latency' | 'places'>): NamedFile[] {
   return [...(latency?.files ?? []), ...(places?.files ?? [])];
+}
+
+export function filesWithRates({ persist, stall }: Pick<SettingTexts, WithRate>): NamedFile[] {
+  return [...(persist?.files ?? []), ...(stall?.files ?? [])];
 }
 
 /** Returns the node count implied by `--places`, which is the default for `--nodes`. */

@@ -31,10 +31,10 @@ import {
 } from '../commandLine/flag';
 import { fileReader } from './delay';
 import { notePingFiles } from './pingFiles';
-import { filesOfFlags, nodesForSites } from './settings';
+import { filesOfFlags, filesWithRates, nodesForSites } from './settings';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
-import { sweepWithLoggedStalls } from './fileRates';
+import { sweepWithFileRates } from './fileRates';
 import { reportUnusedFlags } from './unusedFlags';
 import { precision, within } from './precision';
 
@@ -76,8 +76,10 @@ export function sweepOf(flags: SweepValues): Sweep {
   const sizes = sweepAxisSchema.safeParse(axes.find(({ parameter }) => parameter === 'nodes')).data?.values;
   // The base must have the nodes that flags name, and may be smaller than every cell.
   const nodes = flags.nodes ?? ((flags.down ?? flags.nodeTimeout) === undefined ? undefined : sizes?.[0]);
+  // The cells decide whether the write rate of a file applies, because they may vary the load.
+  const persist = flags.persist && { ...flags.persist, files: [] };
   const base = experimentOf(
-    { ...flags, nodes, jitter: undefined, trials: undefined, precision: undefined },
+    { ...flags, nodes, persist, jitter: undefined, trials: undefined, precision: undefined },
     axes.some(({ parameter }) => parameter === 'durability'),
   );
   refuseVaried(flags, axes);
@@ -94,7 +96,7 @@ export function sweepOf(flags: SweepValues): Sweep {
     flags,
   );
   const sweep = withPingFiles(
-    sweepWithLoggedStalls(varied, files),
+    sweepWithFileRates(varied, [...filesWithRates(flags), ...files]),
     [...filesOfFlags(flags), ...files],
     flags.loss !== undefined,
   );

@@ -74,6 +74,34 @@ it('a log of stalls gives a flag, a file and a sweep the rate that it gives pred
   expect(experiments.map(({ environment }) => environment.stallsPerDay)).toEqual([perDay, perDay, perDay]);
 });
 
+const BUSY = 'test/fixtures/advise/disk/busy.metrics';
+
+it.each([
+  ['', 300],
+  ['--load 20', 300],
+  ['--load 1000', 1000],
+  ['--clients 1 --latency 15', 300],
+  ['--write-rate 5', 5],
+])('with a metrics page of 300 syncs per second and "%s", predict takes %d', async (flags, rate) => {
+  const { out } = await raftLab(
+    `predict --nodes 3 --check-quorum --trials 0 --persist empirical:${BUSY} ${flags}`,
+  );
+  expect(out).toContain(`a follower’s write, at ${rate} writes per second`);
+});
+
+it('a run and a sweep keep the write rate of a metrics page, unless the sweep has a higher load', async () => {
+  const disk = `--engine simulation --trials 2 --json --out ${folder} --persist empirical:${BUSY}`;
+  const storedBy = async (words) => {
+    const { runFolder, folder: ofSweep } = JSON.parse((await raftLab(`${words} ${disk}`)).out);
+    const path = runFolder ? join(runFolder, 'experiment.json') : join(ofSweep, 'sweep.json');
+    const { experiment, sweep } = JSON.parse(readFileSync(path, 'utf8'));
+    return (experiment ?? sweep.base).environment.writesPerSecond;
+  };
+  expect(await storedBy('measure')).toBeCloseTo(300, 0);
+  expect(await storedBy('sweep --vary nodes=3,5')).toBeCloseTo(300, 0);
+  expect(await storedBy('sweep --vary load=10,400')).toBeUndefined();
+});
+
 it('a sweep over logs with different rates of stalls needs a rate', async () => {
   const { code, err } = await raftLab(
     `sweep ${CLUSTER} --vary stall=${stallLog('a.log', 2)},${stallLog('b.log', 8)}`,

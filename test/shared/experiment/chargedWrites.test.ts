@@ -8,8 +8,15 @@ import { storedExperimentSchema } from '../../../src/shared/experiment/storedExp
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
-import { experimentOf } from '../../../src/terminal/flags/experiment';
+import { experimentOf as fromValues } from '../../../src/terminal/flags/experiment';
 import { requireUnchanged, sweepOf, withFlags } from '../../../src/terminal/flags/sweep';
+
+/** Returns the values of flags, of which `--persist` also has its files. */
+const valuesOf = ({ persist, ...flags }: Record<string, unknown>) => ({
+  ...flags,
+  ...(typeof persist === 'string' && { persist: { text: persist, files: [] } }),
+});
+const experimentOf = (flags) => fromValues(valuesOf(flags));
 
 const diskOf = (experiment) =>
   `${durabilityOf(experiment)} ${formatDistribution(experiment.environment.persist)}`;
@@ -90,7 +97,7 @@ it('a fast sweep of 0.9.0 resumes with the flags that began it', () => {
   });
   const stored = { ...parseSweep(sweepFile('{}'), 'test'), base };
   const resumedWith = (flags) => () => {
-    requireUnchanged(stored, flags);
+    requireUnchanged(stored, valuesOf(flags));
   };
   expect(resumedWith({ fast: true, durability: 'os', persist: '1' })).not.toThrow();
   expect(resumedWith({ durability: 'fsync' })).toThrow('--durability');
@@ -109,7 +116,8 @@ it.each<[string, Parameters<typeof withFlags>[1], string]>([
   ['{ fast: true }', { durability: 'fsync' }, 'fsync 0'],
   ['{ fast: true }', { persist: '3' }, 'os 3'],
   ['{ cluster: { durability: fsync } }', { fast: true }, 'fsync 0'],
-])('a sweep file with the base %s and the flags %j has the disk %s', (base, flags, disk) => {
+])('a sweep file with the base %s and the flags %j has the disk %s', (base, typed, disk) => {
+  const flags = valuesOf(typed);
   expect(diskOf(withFlags(parseSweep(sweepFile(base), 'test', undefined, {}, flags), flags).base)).toBe(disk);
 });
 

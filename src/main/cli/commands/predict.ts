@@ -187,6 +187,10 @@ function describeFlags(
   const experiment = experimentOf({
     ...simulated,
     places,
+    // These settings give the rate of the load, which takes precedence over a lower write rate in a file.
+    load: flags.load,
+    clients: flags.clients,
+    latency: flags.latency,
     engine: 'simulation',
     nodes: String(settings.nodes),
   });

@@ -4,7 +4,7 @@ import { withFileLoss } from '../../../shared/sweep/fileLoss';
 import { command, one } from '../../../terminal/commandLine/command';
 import { fileReader } from '../../../terminal/flags/delay';
 import { notePingFiles } from '../../../terminal/flags/pingFiles';
-import { withLoggedStalls } from '../../../terminal/flags/fileRates';
+import { withFileRates } from '../../../terminal/flags/fileRates';
 import { note } from '../../../terminal/io/output';
 import { defaultTrialsFor, measureAndPrint, RESULT_FLAGS } from './measure';
 
@@ -16,7 +16,7 @@ export const run = command({
     const text = readTextFile(path, 'experiment');
     const { read, files } = fileReader(path);
     const parsed = parseExperiment(text, path, note, defaultTrialsFor(flags.target), read);
-    const written = withLoggedStalls(parsed, files);
+    const written = withFileRates(parsed, files);
     const experiment = statesSetting(text, path, 'loss') ? written : withFileLoss(written, files);
     notePingFiles(files, [experiment]);
     return measureAndPrint(experiment, flags, context, statesSetting(text, path, 'persist'));

@@ -9,7 +9,7 @@ import { sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
 import { sweepCaveats } from '../../../lab/sweep/sweepCaveats';
 import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
-import { sweepWithLoggedStalls } from '../../../terminal/flags/fileRates';
+import { sweepWithFileRates } from '../../../terminal/flags/fileRates';
 import { instantWritesRemark } from '../printed/instantWrites';
 import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
@@ -37,7 +37,7 @@ import {
   withFlags,
   withPingFiles,
 } from '../../../terminal/flags/sweep';
-import { filesOfFlags } from '../../../terminal/flags/settings';
+import { filesOfFlags, filesWithRates } from '../../../terminal/flags/settings';
 import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
@@ -252,7 +252,7 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
     statesSetting(text, path, 'nodes') ? written.base.cluster.nodes : 0,
   );
   const wanted = withPingFiles(
-    sweepWithLoggedStalls(flagged, [...(given.stall?.files ?? []), ...files]),
+    sweepWithFileRates(flagged, [...filesWithRates(given), ...files]),
     [...filesOfFlags(given), ...files],
     given.loss !== undefined || statesSetting(text, path, 'loss'),
   );

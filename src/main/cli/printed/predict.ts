@@ -120,7 +120,7 @@ function basisOf(
   const stalls = `${threeDigits(perDay)} stalls per day per node, ${cluster.assumed.stalls ? `averaging ${ASSUMED_STALLS.duration.meanMs} ms (--stall)` : `of ${delayInWords(length)}`}`;
   const writes = cluster.checkQuorum
     ? [
-        `Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(cluster)}, set by --write-rate or --load.`,
+        `Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(cluster)}, set by --write-rate, a metrics page or --load.`,
       ]
     : [];
   return [
