@@ -9,7 +9,7 @@ import { recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
 import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
-import { statementOf, withJudged } from '../../../shared/experiment/liveSettings';
+import { asExperimentFields, statementOf, withJudged } from '../../../shared/experiment/liveSettings';
 import { clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { Recommendation } from '../../../shared/predict/advice';
 import { cappedLoadInWords } from '../../../shared/predict/caveatWords';
@@ -41,6 +41,7 @@ import {
 } from '../../../terminal/commandLine/flag';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
+import { withFileRates } from '../../../terminal/flags/fileRates';
 import { json } from '../../../terminal/flags/output';
 import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
@@ -187,10 +188,8 @@ function describeFlags(
   const experiment = experimentOf({
     ...simulated,
     places,
-    // These settings give the rate of the load, which takes precedence over a lower write rate in a file.
-    load: flags.load,
-    clients: flags.clients,
-    latency: flags.latency,
+    // This experiment lacks the load, which decides whether the write rate of a file applies.
+    persist: flags.persist && { ...flags.persist, files: [] },
     engine: 'simulation',
     nodes: String(settings.nodes),
   });
@@ -200,7 +199,8 @@ function describeFlags(
     cluster: { ...experiment.cluster, checkQuorum: settings.checkQuorum },
   });
   const { persist, ...environment } = withJudged(experiment.environment, {});
-  const { stalls, writesPerSecond } = statementOf(experiment);
+  const loaded = { ...experiment, cluster: asExperimentFields(settings).cluster };
+  const { stalls, writesPerSecond } = statementOf(withFileRates(loaded, flags.persist?.files ?? []));
   return describeCluster({
     ...environment,
     ...experiment.conditions,
