@@ -11,7 +11,7 @@ import { duration, plural, predictedPerDay, threeDigits } from '../../shared/bas
 import type { ExpectedSpurious } from '../../shared/predict/prediction';
 import { unequalParts } from '../../shared/predict/unpredicted';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
-import type { ElectionRules } from '../../shared/systems/elections';
+import { awaitsFollowersWrites, type ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
 import { SpuriousRates } from './spuriousModel';
 import { measuredElectionsPerDay, survivesPauseMs } from './stallModel';
@@ -44,7 +44,6 @@ export function expectedSpurious(
   const measuredPerDay = stalls === undefined ? 0 : measuredStallsPerDay(cluster, stalls);
   const stated = `${threeDigits(cluster.stalls.perDay)} per day per node, of ${delayInWords(cluster.stalls.duration)}`;
   const hasSyncs = elections.diskStallsLeader === true && !isNone(cluster.persist);
-  const repliesWait = elections.retransmits ? elections.appends?.holdLease : cluster.checkQuorum;
   const survives = `The leader survives a pause of up to ${duration(survivesPauseMs(elections))}, ${NO_LOST_HEARTBEAT}.`;
   return {
     rate: { ...rate, perDay: rate.perDay + measuredPerDay, stalls: rate.stalls + measuredPerDay },
@@ -53,7 +52,7 @@ export function expectedSpurious(
       ...(elections.retransmits && cluster.loss > 0
         ? ['This is an upper estimate: it assumes that TCP takes at least 200 ms to retransmit.']
         : []),
-      ...(repliesWait
+      ...(awaitsFollowersWrites(elections)
         ? [
             `Replies that wait for a follower’s write, at ${writeRateInWords(cluster)}: ${predictedPerDay(rate.disk)}.`,
           ]

@@ -8,6 +8,7 @@ import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import {
+  awaitsFollowersWrites,
   heartbeatsOnly,
   waitQuantile,
   withAppends,
@@ -130,7 +131,7 @@ export class SpuriousModel {
       const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
       const silences = sum(timings.map((late) => late.chance * this.#networkPerDay(late.rules, followers)));
       const network = this.#withFailedStarts(rules, followers, silences, NO_WRITES);
-      const withWrites = isBuiltIn(rules)
+      const withWrites = rules.firstReplyAwaitsEntry
         ? this.#withFailedStarts(rules, followers, silences, this.#writes())
         : network;
       const held = this.#heldPerDay(rules, followers) + Math.max(0, withWrites - network);
@@ -145,8 +146,7 @@ export class SpuriousModel {
   }
 
   #networkPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
-    // With PreVote but no lease, a built-in node starts a term only if it wins the pre-vote before the next heartbeat.
-    const asksFirst = rules.preVote && !isGuarded(rules) && isBuiltIn(rules);
+    const asksFirst = rules.preVote && !isGuarded(rules) && rules.heartbeatEndsPreVote === true;
     const timeouts = eachOf(followers, ({ link, preVoteRound }) => {
       const { chance, lengthsMs } = asksFirst ? preVoteRound() : NO_ROUND;
       return (chance * link.timeouts(rules, lengthsMs) * MS_PER_DAY) / rules.heartbeatMs;
@@ -155,8 +155,7 @@ export class SpuriousModel {
     if (!isGuarded(rules)) return sum(timeouts) + quorumLosses;
     if (sum(timeouts) <= quorumLosses) return quorumLosses;
     const grants = eachOf(followers, ({ link }) => link.grants(rules));
-    // Leases bind only followers, so a built-in leader without CheckQuorum grants the pre-vote itself.
-    const needed = this.#majority - (isBuiltIn(rules) && rules.stepsDown === null ? 2 : 1);
+    const needed = this.#majority - (rules.leaderGrantsPreVotes && rules.stepsDown === null ? 2 : 1);
     const won = eachOf(followers, (_, at) => {
       return (timeouts[at] ?? 0) * atLeast(needed, grants.toSpliced(at, 1));
     });
@@ -194,7 +193,7 @@ export class SpuriousModel {
     const { heartbeatMs, stepsDown } = rules;
     if (stepsDown === null) return 0;
     const replies = eachOf(followers, ({ link }) => link.replies(rules, stepsDown));
-    if (rules.retransmits || stepsDown.kind === 'ticks') {
+    if (!rules.stepsDownOnTime) {
       // An upper estimate that puts every quorum check at the worst moment. A tick-based leader checks once per
       // timeout.
       const silent = replies.map((causes) =>
@@ -220,8 +219,8 @@ export class SpuriousModel {
   #heldPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
     const { heartbeatMs, stepsDown } = rules;
     const { persist: duration, writesPerSecond: perSecond } = this.#environment;
-    const repliesWait = isBuiltIn(rules) || rules.appends?.holdLease === true;
-    if (stepsDown === null || !repliesWait || holdNothing({ perSecond, duration }, heartbeatMs)) return 0;
+    if (stepsDown === null || !awaitsFollowersWrites(rules)) return 0;
+    if (holdNothing({ perSecond, duration }, heartbeatMs)) return 0;
     const held = eachOf(followers, ({ link }) => link.held(rules, stepsDown, perSecond, duration));
     const areOverdue = (phase?: number): number =>
       atLeast(
@@ -258,9 +257,6 @@ export class SpuriousModel {
     return Math.max(perDay, spuriousShare / meanTermDays);
   }
 }
-
-/** Only the built-in nodes talk over UDP. */
-const isBuiltIn = ({ retransmits }: ElectionRules): boolean => retransmits !== true;
 
 /**
  * Returns the chance that a rival leaves a node the time to win. A node that is farther from a majority wins only if no

@@ -31,6 +31,16 @@ export interface ElectionRules {
    * True if a leader that stalls for the `stepsDown` time steps down too: it checks its clock before reading replies.
    */
   readonly stepsDownAfterStall?: boolean;
+  /** True if the leader steps down at the very moment at which its `stepsDown` time ends, not at its next check. */
+  readonly stepsDownOnTime?: boolean;
+  /** True if a follower keeps handling messages while it writes, but holds every reply until the write is durable. */
+  readonly repliesAwaitWrites?: boolean;
+  /** True if a new leader gets no reply from a follower until that has written the leader's first entry. */
+  readonly firstReplyAwaitsEntry?: boolean;
+  /** True if a heartbeat ends a pre-vote round, so that a server must win its round before the next one arrives. */
+  readonly heartbeatEndsPreVote?: boolean;
+  /** True if `refuses` binds only followers, so that a leader that never steps down grants pre-votes itself. */
+  readonly leaderGrantsPreVotes?: boolean;
   /** True if the leader sends no heartbeats while it syncs its log, so that a slow sync acts as a pause. */
   readonly diskStallsLeader?: boolean;
   /** True if messages travel over TCP: a lost message is retransmitted, and delays those behind it. */
@@ -114,6 +124,16 @@ export function waitEndsMs(wait: Wait, fromMs: number, phase: number, random: ()
 /** Tolerance for floating-point error, so that a time exactly on a tick does not count as before that tick. */
 const ROUNDING = 1e-9;
 
+/** How the built-in nodes behave with any settings. */
+const OF_RAFT_CORE = {
+  announcesCommits: true,
+  stepsDownOnTime: true,
+  repliesAwaitWrites: true,
+  firstReplyAwaitsEntry: true,
+  heartbeatEndsPreVote: true,
+  leaderGrantsPreVotes: true,
+} as const satisfies Partial<ElectionRules>;
+
 export function labElections(timing: Timing): ElectionRules {
   const {
     electionTimeoutMinMs: minMs,
@@ -126,7 +146,7 @@ export function labElections(timing: Timing): ElectionRules {
   const wait = { kind: 'timer', minMs, maxMs } as const;
   const heard = checkQuorum ? exactly(minMs) : null;
   const waits = { follower: wait, candidate: wait, refuses: heard, stepsDown: heard };
-  const rules = { ...waits, heartbeatMs, preVote, announcesCommits: true, stepsDownAfterStall: checkQuorum };
+  const rules = { ...waits, ...OF_RAFT_CORE, heartbeatMs, preVote, stepsDownAfterStall: checkQuorum };
   return candidateTimeout
     ? { ...rules, candidate: { kind: 'timer', ...candidateTimeout }, voter: wait }
     : rules;
@@ -178,6 +198,11 @@ export function heartbeatsOnly(rules: ElectionRules): ElectionRules {
 /** Whether slow log writes can depose another system's leader. */
 export function diskCanDepose({ diskStallsLeader, appends }: ElectionRules): boolean {
   return diskStallsLeader === true || appends?.holdLease === true;
+}
+
+/** Whether its followers' slow writes can make a leader step down. */
+export function awaitsFollowersWrites({ stepsDown, repliesAwaitWrites, appends }: ElectionRules): boolean {
+  return stepsDown !== null && (repliesAwaitWrites === true || appends?.holdLease === true);
 }
 
 /**
