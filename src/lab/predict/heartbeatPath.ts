@@ -2,7 +2,7 @@ import { sumSimple as sum } from 'simple-statistics';
 import { delayQuantile, longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { ElectionRules } from '../../shared/systems/elections';
-import { retransmittedBeyond } from '../basics/retransmission';
+import { retransmittedBeyond } from '../../shared/delays/retransmission';
 import { NEGLIGIBLE, quantileOf, TAIL_GRID } from './quadrature';
 
 /** An earlier heartbeat is ignored once the probability that it is still in flight falls below this value. */

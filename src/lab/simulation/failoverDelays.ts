@@ -5,7 +5,7 @@ import type { Environment } from '../../shared/experiment/environment';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
-import { drawRetransmissionsMs } from '../basics/retransmission';
+import { drawRetransmissionsMs } from '../../shared/delays/retransmission';
 import { SHORTEST_DELAY_MS } from './delayModel';
 import { seenMs, TRUE_CLOCK } from './serverClock';
 

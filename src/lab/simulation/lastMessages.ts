@@ -3,7 +3,7 @@ import { delayQuantile, medianOf } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, slowestLink } from '../../shared/delays/places';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { Random } from '../../node/random';
-import { retransmissionsMs } from '../basics/retransmission';
+import { retransmissionsMs } from '../../shared/delays/retransmission';
 import type { FailoverDelays, FailoverEnvironment } from './failoverDelays';
 
 /** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */

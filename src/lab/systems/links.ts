@@ -5,7 +5,7 @@ import { medianOf } from '../../shared/delays/delayTail';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
 import { BurstyLinks } from '../../node/transport/burstyLinks';
-import { drawRetransmissionsMs, retransmissionsMs } from '../basics/retransmission';
+import { drawRetransmissionsMs, retransmissionsMs } from '../../shared/delays/retransmission';
 
 /** Number of recent delays kept per link, for matching with log lines that are read slightly later. */
 const MOST_RECENT = 100;

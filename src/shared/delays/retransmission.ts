@@ -1,5 +1,3 @@
-import type { Random } from '../../node/random';
-
 /** Linux's minimum TCP retransmission timeout (TCP_RTO_MIN), ms. It doubles with each retry. */
 const RETRANSMISSION_MS = 200;
 /** Maximum number of consecutive losses simulated for one TCP segment. */
@@ -18,7 +16,7 @@ export function retransmittedBeyond(ms: number, loss: number): number {
  * Draws the delay that TCP retransmissions add to one segment, ms.
  * @param loss probability of losing each attempt, 0 to 1; 0 consumes no random numbers
  */
-export function drawRetransmissionsMs(loss: number, random: Random): number {
+export function drawRetransmissionsMs(loss: number, random: () => number): number {
   let losses = 0;
   while (losses < MOST_LOSSES && loss > 0 && random() < loss) losses += 1;
   return retransmissionsMs(losses);
