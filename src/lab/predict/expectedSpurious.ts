@@ -3,6 +3,7 @@ import type { SpuriousRate } from '../../shared/predict/advice';
 import { majorityOf } from '../../shared/basics/ids';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { isNone } from '../../shared/delays/distribution';
+import { RETRANSMISSION_IN_WORDS } from '../../shared/delays/retransmission';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../shared/predict/adviceFigures';
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -49,9 +50,7 @@ export function expectedSpurious(
     rate: { ...rate, perDay: rate.perDay + measuredPerDay, stalls: rate.stalls + measuredPerDay },
     basis: [
       `Late or lost heartbeats, from the links’ delay and loss${machine}: ${predictedPerDay(rate.network)}.`,
-      ...(elections.retransmits && cluster.loss > 0
-        ? ['This is an upper estimate: it assumes that TCP takes at least 200 ms to retransmit.']
-        : []),
+      ...(elections.retransmits && cluster.loss > 0 ? [RETRANSMISSION_IN_WORDS] : []),
       ...(awaitsFollowersWrites(elections)
         ? [
             `Replies that wait for a follower’s write, at ${writeRateInWords(cluster)}: ${predictedPerDay(rate.disk)}.`,

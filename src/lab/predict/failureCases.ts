@@ -145,7 +145,8 @@ function deposedLeaders(
 /**
  * Returns another system's failure cases, at the median delays and without stalls, for which its advice has headroom.
  *
- * @param loss defaults to none, because the model of TCP under loss is an upper estimate that would multiply timeouts
+ * @param loss defaults to none. These systems' losses of quorum have only an upper estimate, which would multiply
+ * timeouts.
  */
 export function systemFailureCases(environment: SpuriousEnvironment, loss = 0): FailureCases {
   const { stalls, persist } = environment;

@@ -1,14 +1,17 @@
 import { sumSimple as sum } from 'simple-statistics';
+import { cached } from '../../shared/basics/cache';
 import { delayQuantile, longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
+import { resendDelays, retransmissionOn, type ResendDelay } from '../../shared/delays/retransmission';
 import type { ElectionRules } from '../../shared/systems/elections';
-import { retransmittedBeyond } from '../../shared/delays/retransmission';
 import { NEGLIGIBLE, quantileOf, TAIL_GRID } from './quadrature';
 
 /** An earlier heartbeat is ignored once the probability that it is still in flight falls below this value. */
 const BEYOND = 1e-5;
-/** Maximum number of earlier heartbeats considered as possibly blocking a TCP connection. */
+/** Maximum number of earlier messages considered as possibly blocking a TCP connection. */
 const MOST_BLOCKING = 30;
+/** Of more frequent messages, one per this interval stands for the others, ms. */
+const FINEST_BLOCKING_MS = 10;
 /** Rounding tolerance, so that a message arriving exactly at a deadline counts as on time. */
 const ROUNDING_MS = 1e-9;
 
@@ -25,6 +28,8 @@ export interface Path {
     readonly weight: number;
     readonly ranks: typeof TAIL_GRID;
   }[];
+  /** Returns the delays that TCP adds in place of the loss, given the time until the sender's next message. */
+  readonly resends: (nextMessageMs: number) => readonly ResendDelay[];
 }
 
 export function oneWay(latency: Distribution, loss: number): Path {
@@ -32,6 +37,7 @@ export function oneWay(latency: Distribution, loss: number): Path {
     loss,
     (ms) => longerThan(ms, latency),
     (share) => delayQuantile(share, latency),
+    (nextMessageMs) => resendDelays(retransmissionOn(latency, nextMessageMs), loss),
   );
 }
 
@@ -47,10 +53,24 @@ export function roundTrip(latency: Distribution, loss: number): Path {
   const tail = (ms: number): number => weightBeyond(ms) / wholeWeight;
   const quantile = (share: number): number =>
     quantileOf((ms) => 1 - tail(ms), share, 2 * delayQuantile(Math.sqrt(share), latency));
-  return pathOf(1 - (1 - loss) ** 2, tail, quantile);
+  const resends = (nextMessageMs: number): ResendDelay[] => {
+    const leg = resendDelays(retransmissionOn(latency, nextMessageMs), loss);
+    return leg.flatMap((there, at) =>
+      leg.slice(at).map((back) => ({
+        ms: there.ms + back.ms,
+        chance: (there === back ? 1 : 2) * there.chance * back.chance,
+      })),
+    );
+  };
+  return pathOf(1 - (1 - loss) ** 2, tail, quantile, resends);
 }
 
-function pathOf(loss: number, tail: Path['longerThan'], quantile: (share: number) => number): Path {
+function pathOf(
+  loss: number,
+  tail: Path['longerThan'],
+  quantile: (share: number) => number,
+  resendsOf: Path['resends'],
+): Path {
   const delaysMs = TAIL_GRID.map(({ share }) => quantile(share));
   const arrivals = [...new Set(delaysMs)].map((ms) => {
     const ranks = TAIL_GRID.filter((_, i) => delaysMs[i] === ms);
@@ -58,7 +78,9 @@ function pathOf(loss: number, tail: Path['longerThan'], quantile: (share: number
   });
   const likelyShare = 1 - BEYOND * loss;
   const longestMs = likelyShare < 1 ? quantile(likelyShare) : Infinity;
-  return { loss, longestMs, longerThan: tail, arrivals };
+  const known = new Map<number, readonly ResendDelay[]>();
+  const resends: Path['resends'] = (nextMessageMs) => cached(known, nextMessageMs, resendsOf);
+  return { loss, longestMs, longerThan: tail, arrivals, resends };
 }
 
 /**
@@ -73,7 +95,7 @@ export function silenceAfter(path: Path, rules: ElectionRules, arrivalMs: number
   const { loss } = path;
   const endMs = arrivalMs + waitMs + ROUNDING_MS;
   // TCP delivers in order, so only the next heartbeat has to be late.
-  if (retransmits) return blocks(path, endMs - heartbeatMs);
+  if (retransmits) return blocks(path, rules, arrivalMs, endMs - heartbeatMs);
   let probability = 1 - loss;
   for (let k = Math.floor(endMs / heartbeatMs); probability > NEGLIGIBLE; k--) {
     if (k === 0) continue;
@@ -102,9 +124,10 @@ export function silenceIn(path: Path, rules: ElectionRules, arrivalMs: number, w
   if (!rules.retransmits) {
     return { after, without: after === 0 ? 0 : after * (loss / (1 - loss) + path.longerThan(endMs)) };
   }
+  const stepMs = Math.max(rules.heartbeatMs, FINEST_BLOCKING_MS);
   let without = 0;
   for (let k = 0; k < MOST_BLOCKING; k++) {
-    const blocked = blocks(path, endMs + k * rules.heartbeatMs);
+    const blocked = (blocks(path, rules, arrivalMs, endMs + k * stepMs) * stepMs) / rules.heartbeatMs;
     without += blocked;
     if (blocked <= BEYOND * without) break;
   }
@@ -115,7 +138,14 @@ export function silenceIn(path: Path, rules: ElectionRules, arrivalMs: number, w
 export const silentAt = ({ after, without }: Silence, earlyShare: number): number =>
   Math.min(1, without + earlyShare * after);
 
-/** The probability that a TCP segment takes longer than `ms`, through retransmission or delay. */
-function blocks(path: Path, ms: number): number {
-  return Math.min(1, retransmittedBeyond(ms, path.loss) + path.longerThan(ms));
+/**
+ * Returns the probability that a message over TCP takes longer than `ms`, with its delay and its retransmissions.
+ *
+ * @param leastMs the delay of the last heartbeat. No message counts as quicker, so that jitter never lowers a rate.
+ */
+function blocks(path: Path, { heartbeatMs }: ElectionRules, leastMs: number, ms: number): number {
+  let total = 0;
+  for (const again of path.resends(heartbeatMs))
+    total += again.chance * (leastMs + again.ms > ms ? 1 : path.longerThan(ms - again.ms));
+  return Math.min(1, total);
 }

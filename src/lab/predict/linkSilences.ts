@@ -1,6 +1,6 @@
 import { sumSimple as sum } from 'simple-statistics';
 import { cached, once } from '../../shared/basics/cache';
-import { formatDistribution, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { formatDistribution, type Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
 import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
 import { heldReplies, type HeldReplies } from './heldReplies';
@@ -22,12 +22,12 @@ export interface ReplyMoment {
  * its rules, because every leader's site and every lost site asks about the same links.
  */
 export class LinkSilences {
-  readonly heartbeats: Paths;
-  readonly answers: Paths;
+  readonly heartbeats: () => Path;
+  readonly answers: () => Path;
 
   constructor(latency: Distribution, loss: number) {
-    this.heartbeats = pathsOf(oneWay, latency, loss);
-    this.answers = pathsOf(roundTrip, latency, loss);
+    this.heartbeats = once(() => oneWay(latency, loss));
+    this.answers = once(() => roundTrip(latency, loss));
   }
 
   /**
@@ -36,16 +36,14 @@ export class LinkSilences {
    * @param longerMs time for which the silence must outlast the timeout, for each of `Path.arrivals`
    */
   readonly timeouts = perRules((rules: ElectionRules, longerMs: readonly number[]): number => {
-    const perCause = this.heartbeats.causes(rules).map((path) => {
-      let total = 0;
-      for (const [i, { ms, weight }] of path.arrivals.entries()) {
-        const timesOut = (u: number): number =>
-          weight * silenceAfter(path, rules, ms, waitQuantile(rules.follower, u) + (longerMs[i] ?? 0));
-        total += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * total + NEGLIGIBLE);
-      }
-      return total;
-    });
-    return Math.min(1, sum(perCause));
+    const path = this.heartbeats();
+    let total = 0;
+    for (const [i, { ms, weight }] of path.arrivals.entries()) {
+      const timesOut = (u: number): number =>
+        weight * silenceAfter(path, rules, ms, waitQuantile(rules.follower, u) + (longerMs[i] ?? 0));
+      total += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * total + NEGLIGIBLE);
+    }
+    return Math.min(1, total);
   });
 
   /**
@@ -55,32 +53,29 @@ export class LinkSilences {
   readonly grants = perRules((rules: ElectionRules): number => {
     const { refuses, follower } = rules;
     const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
-    const perCause = this.heartbeats.causes(rules).map((path) => {
-      let most = 0;
-      for (const { ms } of path.arrivals) {
-        const earlyShare = 1 - path.longerThan(ms);
-        const isDeaf = (u: number): number =>
-          silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
-        most = Math.max(most, meanOfFalling(isDeaf, most / 10 + NEGLIGIBLE));
-      }
-      return most;
-    });
-    return Math.min(1, sum(perCause));
+    const path = this.heartbeats();
+    let most = 0;
+    for (const { ms } of path.arrivals) {
+      const earlyShare = 1 - path.longerThan(ms);
+      const isDeaf = (u: number): number =>
+        silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
+      most = Math.max(most, meanOfFalling(isDeaf, most / 10 + NEGLIGIBLE));
+    }
+    return Math.min(1, most);
   });
 
-  /** Returns the moments of each cause of silence, for a leader that waits `patience` for replies. */
-  readonly replies = perRules((rules: ElectionRules, patience: Wait): readonly (readonly ReplyMoment[])[] =>
-    this.answers.causes(rules).map((path) =>
-      path.arrivals.flatMap(({ ms, ranks }) => {
-        const silence = silenceIn(path, rules, ms, waitQuantile(patience, 0));
-        // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
-        return ranks.map(({ share, weight }) => ({
-          expires: weight * silence.after,
-          silent: silentAt(silence, share),
-        }));
-      }),
-    ),
-  );
+  /** Returns the moments of the follower's replies, for a leader that waits `patience` for replies. */
+  readonly replies = perRules((rules: ElectionRules, patience: Wait): readonly ReplyMoment[] => {
+    const path = this.answers();
+    return path.arrivals.flatMap(({ ms, ranks }) => {
+      const silence = silenceIn(path, rules, ms, waitQuantile(patience, 0));
+      // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
+      return ranks.map(({ share, weight }) => ({
+        expires: weight * silence.after,
+        silent: silentAt(silence, share),
+      }));
+    });
+  });
 
   /** Returns the effect of the follower's writes, on a leader that waits `patience` for replies. */
   readonly held = perRules(
@@ -90,7 +85,7 @@ export class LinkSilences {
       perSecond: number,
       duration: Distribution,
     ): HeldReplies =>
-      heldReplies(this.answers.datagram(), { perSecond, duration }, heartbeatMs, waitQuantile(patience, 0)),
+      heldReplies(this.answers(), { perSecond, duration }, heartbeatMs, waitQuantile(patience, 0)),
   );
 
   /**
@@ -99,7 +94,8 @@ export class LinkSilences {
    */
   unanswered(rules: ElectionRules, patienceMs: number, writes: Path['arrivals']): number {
     const { heartbeatMs } = rules;
-    const { loss, longerThan } = this.answers.causes(rules).at(-1) ?? this.answers.datagram();
+    const { longerThan } = this.answers();
+    const loss = rules.retransmits ? 0 : this.answers().loss;
     const after = (writeMs: number): number => {
       let chance = 1;
       for (let sentMs = 0; sentMs <= patienceMs && chance > NEGLIGIBLE; sentMs += heartbeatMs)
@@ -128,18 +124,4 @@ export function perRules<Args extends readonly unknown[], T>(
     known.set(rules, { args, result });
     return result;
   };
-}
-
-interface Paths {
-  readonly datagram: () => Path;
-  /**
-   * Returns one path per cause of silence. Over TCP, either a retransmission or a delay suffices, so their rates add.
-   */
-  readonly causes: (rules: ElectionRules) => readonly Path[];
-}
-
-function pathsOf(way: typeof oneWay, latency: Distribution, loss: number): Paths {
-  const datagram = once(() => way(latency, loss));
-  const tcp = once(() => [way(NO_DELAY, loss), way(latency, 0)]);
-  return { datagram, causes: ({ retransmits }) => (retransmits ? tcp() : [datagram()]) };
 }

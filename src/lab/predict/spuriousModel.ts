@@ -169,12 +169,12 @@ export class SpuriousModel {
    * independent round.
    */
   #timePreVotes(fromLeader: LinkSilences, toMajority: LinkSilences): PreVoteRound {
-    const { loss, longerThan, arrivals } = toMajority.answers.datagram();
+    const { loss, longerThan, arrivals } = toMajority.answers();
     const wonWithin = (ms: number): number =>
       atLeast(this.#majority - 1, Array<number>(this.#followers).fill((1 - loss) * (1 - longerThan(ms))));
     const longestMs = Math.max(...arrivals.map(({ ms }) => ms));
     const chance = wonWithin(longestMs);
-    const scores = fromLeader.heartbeats.datagram().arrivals.map(({ ranks }) => ranks[0]?.score ?? 0);
+    const scores = fromLeader.heartbeats().arrivals.map(({ ranks }) => ranks[0]?.score ?? 0);
     return {
       chance,
       lengthsMs: scores.map(
@@ -196,18 +196,15 @@ export class SpuriousModel {
     if (!rules.stepsDownOnTime) {
       // An upper estimate that puts every quorum check at the worst moment. A tick-based leader checks once per
       // timeout.
-      const silent = replies.map((causes) =>
-        Math.min(1, sum(causes.map((moments) => Math.max(...moments.map((moment) => moment.silent))))),
-      );
+      const silent = replies.map((moments) => Math.max(...moments.map((moment) => moment.silent)));
       const everyMs = stepsDown.kind === 'ticks' ? stepsDown.min * stepsDown.tickMs : heartbeatMs;
       return (atLeast(this.#tooMany, silent) * MS_PER_DAY) / everyMs;
     }
-    const moments = replies.map((causes) => causes.flat());
     const perHeartbeat = eachOf(followers, (_, at) => {
-      const others = moments.toSpliced(at, 1);
+      const others = replies.toSpliced(at, 1);
       const completes = (rank: number): number =>
         countChances(others.map((other) => other[rank]?.silent ?? 0))[this.#tooMany - 1] ?? 0;
-      return sum((moments[at] ?? []).map(({ expires }, rank) => expires && expires * completes(rank)));
+      return sum((replies[at] ?? []).map(({ expires }, rank) => expires && expires * completes(rank)));
     });
     return (sum(perHeartbeat) * MS_PER_DAY) / heartbeatMs;
   }

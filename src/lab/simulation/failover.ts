@@ -395,7 +395,7 @@ export class Failovers {
     atMs: number,
     campaign: Campaign | null,
   ): void {
-    const tookMs = this.#delays.messageMs(type, from.node, to.node);
+    const tookMs = this.#delays.messageMs(type, from.node, to.node, atMs);
     if (tookMs !== Infinity)
       this.#queue.push(atMs + tookMs, { type, from, to, term, log: from.log, campaign });
     else if (campaign !== null) campaign.lost |= bitOf(type === 'vote' ? from.node : to.node);

@@ -1,11 +1,18 @@
 import type { Distribution } from '../../shared/delays/distribution';
 import { linkTable, type Places } from '../../shared/delays/places';
+import {
+  drawResentAfterMs,
+  ofLoneMessage,
+  retransmissionOn,
+  nextMessageMs,
+  type Retransmission,
+} from '../../shared/delays/retransmission';
 import { serverIds, type NodeId } from '../../shared/basics/ids';
 import type { Environment } from '../../shared/experiment/environment';
-import type { ElectionRules } from '../../shared/systems/elections';
+import { meanContactMs, type ElectionRules } from '../../shared/systems/elections';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
-import { drawRetransmissionsMs } from '../../shared/delays/retransmission';
+import { TcpStreams } from '../../node/transport/tcpStreams';
 import { SHORTEST_DELAY_MS } from './delayModel';
 import { seenMs, TRUE_CLOCK } from './serverClock';
 
@@ -51,45 +58,58 @@ export type FailoverMessage =
   /** A reply from a later term. Other refusals change nothing, so they are not simulated. */
   | 'refusal';
 
+/** The messages that no heartbeat or reply follows on their link. */
+const LONE: ReadonlySet<FailoverMessage> = new Set(['preVoteRequest', 'preVote', 'voteRequest', 'vote']);
+
 export class FailoverDelays {
   /** The servers that are not down, including the leader. */
   readonly present: readonly NodeId[];
   readonly #environment: FailoverEnvironment;
   readonly #random: Random;
-  readonly #retransmits: boolean;
+  /** Null unless messages travel over TCP. */
+  readonly #retransmission: ((from: NodeId, to: NodeId) => Retransmission) | null;
+  readonly #streams = new TcpStreams();
+  readonly #isLost = (): boolean => this.#environment.loss > 0 && this.#random() < this.#environment.loss;
   readonly #linkDelay: (from: NodeId, to: NodeId) => Distribution;
   /** The distinct clocks, starting with node 1's: one per server, one for all, or none if timers are exact. */
   readonly #clocks: readonly { rate: 1; quantumMs: number; phaseMs: number }[];
 
-  constructor({ retransmits = false }: ElectionRules, environment: FailoverEnvironment, random: Random) {
-    const { nodes, down = [], timerQuantumMs = 0, timerPhase } = environment;
+  constructor(rules: ElectionRules, environment: FailoverEnvironment, random: Random) {
+    const { nodes, down = [], timerQuantumMs = 0, timerPhase, clientLoadPerSecond = 0 } = environment;
     this.present = serverIds(nodes).filter((node) => !down.includes(node));
     this.#environment = environment;
     this.#random = random;
-    this.#retransmits = retransmits;
+    const nextMs = nextMessageMs({ heartbeatMs: meanContactMs(rules), clientLoadPerSecond });
+    this.#retransmission = rules.retransmits
+      ? linkTable(environment, (delay) => retransmissionOn(delay, nextMs))
+      : null;
     this.#linkDelay = linkTable(environment, (delay) => delay);
     const length = timerQuantumMs === 0 ? 0 : timerPhase === 'own' ? nodes : 1;
     this.#clocks = Array.from({ length }, () => ({ rate: 1, quantumMs: timerQuantumMs, phaseMs: 0 }));
   }
 
-  /** Draws where the crash (time 0) falls between two ticks. */
+  /** Empties the links, and draws where the crash (time 0) falls between two ticks. */
   crash(): void {
+    if (this.#retransmission !== null) this.#streams.clear();
     for (const clock of this.#clocks) clock.phaseMs = clock.quantumMs * this.#random();
   }
 
   /** Draws the time from sending a message until its receiver handles it, or Infinity if it is lost. */
-  messageMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
-    const { loss } = this.#environment;
-    if (!this.#retransmits && loss > 0 && this.#random() < loss) return Infinity;
-    return this.deliveredMs(type, from, to);
+  messageMs(type: FailoverMessage, from: NodeId, to: NodeId, sentMs: number): number {
+    if (this.#retransmission === null) return this.#isLost() ? Infinity : this.deliveredMs(type, from, to);
+    return this.#streams.delayMs(from * 0x100 + to, sentMs, this.deliveredMs(type, from, to), 0);
   }
 
-  /** Like `messageMs`, for a message that is not lost. */
+  /** Like `messageMs`, for a message that is not lost for good and waits for no other. */
   deliveredMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
-    const { loss } = this.#environment;
     const linkMs = Math.max(SHORTEST_DELAY_MS, drawDelayMs(this.#linkDelay(from, to), this.#random));
-    const againMs = this.#retransmits ? drawRetransmissionsMs(loss, this.#random) : 0;
-    return linkMs + againMs + this.#handlingMs(type);
+    return linkMs + this.#resentAfterMs(type, from, to) + this.#handlingMs(type);
+  }
+
+  #resentAfterMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
+    if (this.#retransmission === null) return 0;
+    const usual = this.#retransmission(from, to);
+    return drawResentAfterMs(LONE.has(type) ? ofLoneMessage(usual) : usual, this.#isLost);
   }
 
   /** Draws a message's processing time. It is 0 for votes and vote requests, whose write time includes it. */

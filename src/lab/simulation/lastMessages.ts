@@ -1,9 +1,9 @@
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { delayQuantile, medianOf } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, slowestLink } from '../../shared/delays/places';
+import { resentAfterMs, retransmissionOn } from '../../shared/delays/retransmission';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { Random } from '../../node/random';
-import { retransmissionsMs } from '../../shared/delays/retransmission';
 import type { FailoverDelays, FailoverEnvironment } from './failoverDelays';
 
 /** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */
@@ -36,6 +36,8 @@ export class LastMessages {
   /** Cached `#noticeAfterMs`, indexed by the leader's and the follower's node id. */
   readonly #notices: number[][] = [];
   readonly #received: Received = { heardMs: 0, laterMs: [], missing: 0 };
+  /** The messages of the current draw, if later ones can wait for earlier ones. */
+  readonly #stream: { readonly sentMs: number; readonly atMs: number }[] | null;
   #heartbeatMs = 0;
   /** Time between the last two heartbeats. */
   #lastGapMs = 0;
@@ -48,7 +50,8 @@ export class LastMessages {
     random: Random,
   ) {
     const { clientLoadPerSecond = 0, loss } = environment;
-    const againMs = rules.retransmits === true && loss > 0 ? retransmissionsMs(2) : 0;
+    const retransmission = retransmissionOn(slowestLink(environment), rules.heartbeatMs);
+    const againMs = rules.retransmits === true && loss > 0 ? resentAfterMs(retransmission, 2) : 0;
     this.#rules = rules;
     this.#environment = environment;
     this.#delays = delays;
@@ -56,6 +59,7 @@ export class LastMessages {
     this.#slowMs = delayQuantile(0.999, slowestLink(environment)) + againMs;
     const links = linkDelays(environment);
     this.#isOrderly = loss === 0 && links.every(({ kind }) => kind === 'fixed');
+    this.#stream = rules.retransmits === true && !this.#isOrderly ? [] : null;
     this.#quietMs = this.#isOrderly ? medianOf(links[0]) : 0;
     this.#commandsEveryMs = 1000 / clientLoadPerSecond;
   }
@@ -87,12 +91,27 @@ export class LastMessages {
       this.#send(leader, follower, sentMs);
       sentMs -= before === 0 ? this.#lastGapMs : heartbeatMs;
     }
-    const areAllUnderWay = received.heardMs === -Infinity;
+    let areAllUnderWay = received.heardMs === -Infinity;
     if (this.#commandsEveryMs < Infinity) this.#sendCommands(leader, follower);
+    if (this.#stream !== null) {
+      this.#receiveInOrder(this.#stream);
+      areAllUnderWay ||= received.heardMs === -Infinity;
+    }
     // Messages in flight beyond `MOST_UNDER_WAY` are left out, so the follower starts with the first of the others.
     // An older command is not the last that it heard.
     if (areAllUnderWay) received.heardMs = received.laterMs.sort((a, b) => b - a).pop() ?? 0;
     return received;
+  }
+
+  /** Replaces the arrivals with those of a TCP connection, on which no message overtakes another. */
+  #receiveInOrder(stream: { readonly sentMs: number; readonly atMs: number }[]): void {
+    this.#received.heardMs = -Infinity;
+    this.#received.laterMs.length = 0;
+    let latestMs = -Infinity;
+    for (const { atMs } of stream.sort((a, b) => a.sentMs - b.sentMs)) {
+      if (atMs > latestMs) this.#arrive((latestMs = atMs));
+    }
+    stream.length = 0;
   }
 
   #isSilent(): boolean {
@@ -106,12 +125,17 @@ export class LastMessages {
 
   /** @returns whether the message arrives */
   #send(leader: NodeId, follower: NodeId, sentMs: number): boolean {
-    const received = this.#received;
     if (this.#random() < this.#environment.loss && this.#rules.retransmits !== true) return false;
     const atMs = sentMs + this.#delays.deliveredMs('heartbeat', leader, follower);
+    this.#stream?.push({ sentMs, atMs });
+    this.#arrive(atMs);
+    return true;
+  }
+
+  #arrive(atMs: number): void {
+    const received = this.#received;
     if (atMs <= this.#quietMs) received.heardMs = Math.max(received.heardMs, atMs);
     else received.laterMs.push(atMs);
-    return true;
   }
 
   /**

@@ -2,10 +2,10 @@ import type { NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { LinkRule } from '../../shared/cluster/control/toNode';
 import { medianOf } from '../../shared/delays/delayTail';
+import { drawResentAfterMs, retransmissionOn } from '../../shared/delays/retransmission';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
 import { BurstyLinks } from '../../node/transport/burstyLinks';
-import { drawRetransmissionsMs, retransmissionsMs } from '../../shared/delays/retransmission';
 
 /** Number of recent delays kept per link, for matching with log lines that are read slightly later. */
 const MOST_RECENT = 100;
@@ -49,8 +49,9 @@ export class Links {
     const link = key(from, to);
     const rule = this.#rules.get(link);
     const atMs = monotonicMs();
-    const heldMs = rule === undefined ? 0 : this.#drawMs(link, rule, atMs);
     const recent = this.#recent.get(link) ?? [];
+    const quietMs = atMs - (recent.at(-1)?.atMs ?? -Infinity);
+    const heldMs = rule === undefined ? 0 : this.#drawMs(link, rule, atMs, quietMs);
     if (recent.push({ atMs, heldMs }) > MOST_RECENT) recent.shift();
     this.#recent.set(link, recent);
     return heldMs;
@@ -63,13 +64,20 @@ export class Links {
     );
   }
 
-  #drawMs(link: number, rule: LinkRule, atMs: number): number {
+  /**
+   * @param quietMs the time since the link's previous bytes. A relay cannot tell a heartbeat from a vote, so it expects
+   * the next bytes after the same time.
+   */
+  #drawMs(link: number, rule: LinkRule, atMs: number, quietMs: number): number {
     if (carriesNothing(rule)) return Infinity;
     const { delay, loss, lossBursts } = rule;
     const random = this.#random;
-    // A loss burst costs only one retransmission, because the burst's length is not known in advance.
-    const inBurst = lossBursts !== null && this.#bursts.loses(link, lossBursts, atMs);
-    const againMs = inBurst ? retransmissionsMs(1) : drawRetransmissionsMs(loss, random);
+    const againMs = drawResentAfterMs(
+      retransmissionOn(delay, quietMs),
+      (afterMs) =>
+        (lossBursts !== null && this.#bursts.loses(link, lossBursts, atMs, afterMs)) ||
+        (loss > 0 && random() < loss),
+    );
     return drawDelayMs(delay, random) + againMs;
   }
 

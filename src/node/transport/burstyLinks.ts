@@ -23,14 +23,15 @@ export class BurstyLinks {
    * Returns whether a datagram sent at `sentMs` is lost.
    * @param link any number that identifies the link
    * @param sentMs must not decrease between calls for the same link
+   * @param afterMs the time until a retransmission of that datagram, which only the present burst can lose
    */
-  loses(link: number, bursts: LossBursts, sentMs: number): boolean {
+  loses(link: number, bursts: LossBursts, sentMs: number, afterMs = 0): boolean {
     const state = this.stateOf(link, bursts, sentMs);
     while (state.untilMs <= sentMs) {
       state.inBurst = !state.inBurst;
       state.untilMs += this.stayMs(state);
     }
-    return state.inBurst && this.random() < bursts.loss;
+    return state.inBurst && sentMs + afterMs < state.untilMs && this.random() < bursts.loss;
   }
 
   /** Returns a link's state, creating it if needed. A new link starts in a burst with the steady-state probability. */

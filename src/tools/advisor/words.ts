@@ -1,6 +1,7 @@
 import { DEFAULT_TIMEOUTS, type AdviceRequest } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
+import { RETRANSMISSION_IN_WORDS } from '../../shared/delays/retransmission';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
 import { diskCanDepose, type ElectionRules } from '../../shared/systems/elections';
@@ -51,7 +52,7 @@ export function systemAssumptions(
           `Followers pick their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} per day.`,
         ]
       : []),
-    `${INDEPENDENT}${retransmits ? ' TCP retransmits a lost message after 200 ms, and later ones wait for it; real TCP often recovers sooner.' : ''}`,
+    `${INDEPENDENT}${retransmits ? ` ${RETRANSMISSION_IN_WORDS}` : ''}`,
     failureInWords(system.noticesCrash),
   ];
 }

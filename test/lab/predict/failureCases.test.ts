@@ -188,8 +188,8 @@ describe('Consul with packet loss', () => {
   const advice = async (flags) => (await raftLab(`advise --for consul --places a+b+c@22 ${flags}`)).out;
 
   it.each([
-    ['2%', 2],
-    ['5%', 3],
+    ['3%', 2],
+    ['10%', 3],
   ])('of %s is sent to the smallest multiplier that it would be told to keep, %i', async (loss, smallest) => {
     const from = (multiplier) => advice(`--loss ${loss} --present raft_multiplier=${multiplier}`);
     expect(await from(1)).toContain(`Recommended  raft_multiplier ${smallest}`);

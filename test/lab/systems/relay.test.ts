@@ -105,16 +105,17 @@ it('a link’s delay applies in one direction only', async () => {
 
 it('a lost segment is delayed by a retransmission, and nothing arrives while loss is 100%', () => {
   const links = new Links(seededRandom(1));
-  links.schedule(1, [{ ...OPEN, to: 2, loss: 0.5 }]);
-  const held = Array.from({ length: 200 }, () => links.holdMs(1, 2));
-  expect(new Set(held.filter((ms) => ms <= 600))).toEqual(new Set([0, 200, 600]));
+  links.schedule(1, [{ ...OPEN, to: 2, loss: 0.5, delay: { kind: 'fixed', ms: 500 } }]);
+  // Segments that follow each other at once are resent after a round trip, and then after timeouts of 1200 ms.
+  const held = Array.from({ length: 200 }, () => Math.floor(links.holdMs(1, 2) / 500) * 500);
+  expect([...new Set(held)].sort((a, b) => a - b).slice(0, 4)).toEqual([500, 1500, 2500, 5000]);
   links.schedule(1, [{ ...OPEN, to: 2, loss: 1 }]);
   expect(links.holdMs(1, 2)).toBe(Infinity);
   expect(links.holdMs(2, 1)).toBe(0);
 });
 
-it('data lost in a burst arrives with a retransmission', () => {
+it('data lost in a burst is resent until the burst has ended', () => {
   const links = new Links(seededRandom(1));
   links.schedule(1, [{ ...OPEN, to: 2, lossBursts: { meanGapMs: 1, meanLengthMs: 60_000, loss: 1 } }]);
-  expect([links.holdMs(1, 2), links.holdMs(2, 1)]).toEqual([200, 0]);
+  expect([links.holdMs(1, 2), links.holdMs(2, 1)]).toEqual([51_200, 0]);
 });

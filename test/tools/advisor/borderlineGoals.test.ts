@@ -19,7 +19,7 @@ const intervalsOf = (system: SystemId) => {
 };
 
 it.each([
-  ['etcd', { p99DowntimeMs: 4200 }, 'keep'],
+  ['etcd', { p99DowntimeMs: 4600 }, 'keep'],
   ['etcd', { p99DowntimeMs: 4000 }, 'lower'],
   ['etcd', { splitVotes: 0.1 }, 'raise'],
 ] as const)(
