@@ -47,6 +47,8 @@ export interface DriverParts extends ApplierParts {
   readonly appliedIndex?: LogIndex;
   readonly core: DrivenCore;
   readonly storage: Storage;
+  /** Whether every message waits for the node's writes, not only those that depend on them. Defaults to false. */
+  readonly hasBlockingWrites?: () => boolean;
   /**
    * Sends a message to a peer.
    * @param sentMs start of the link's delay: when the core emitted the message, or when the write it waited for became
@@ -236,10 +238,14 @@ export class Driver {
     const { core, clock, observer } = this.parts;
     const nowMs = clock.nowMs();
     const output = core.step(input, nowMs);
-    for (const message of output.sendNow) this.parts.send(this.envelopeOf(message, nowMs), nowMs);
+    const blocks = this.parts.hasBlockingWrites?.() === true;
+    if (!blocks)
+      for (const message of output.sendNow) this.parts.send(this.envelopeOf(message, nowMs), nowMs);
     if (output.persist !== null) this.persist(output.persist, nowMs);
     // Read the clock again: blocking storage has finished the write by now, and the link's delay starts after it.
-    this.sendOncePersisted(output.sendOncePersisted, output.persist === null ? nowMs : clock.nowMs());
+    const sentMs = output.persist === null ? nowMs : clock.nowMs();
+    if (blocks) this.sendOncePersisted(output.sendNow, sentMs);
+    this.sendOncePersisted(output.sendOncePersisted, sentMs);
     // Notify the observer only after sending, so that it cannot delay a vote.
     for (const fact of output.facts) observer.fact(fact, nowMs);
     // Fail pending clients before applying: a new leader may have committed a different entry at a client's index.

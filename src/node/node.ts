@@ -75,6 +75,7 @@ export class RaftNode {
   private socket: UdpSocket | null = null;
   private running: Running | null = null;
   private traceEvery: number;
+  private hasBlockingWrites: boolean;
   private isIdle = false;
   private stopped = false;
 
@@ -85,6 +86,7 @@ export class RaftNode {
     private readonly clock: HoldableClock,
   ) {
     this.traceEvery = config.traceEvery;
+    this.hasBlockingWrites = config.blockingWrites === true;
     this.gate = new PauseGate(clock);
     this.completions = new DiskCompletions(clock, this.gate);
     this.conditioner = new LinkConditioner(seededRandom(config.seed, LINK_STREAM));
@@ -162,6 +164,9 @@ export class RaftNode {
       case 'persist':
         this.disk.delay = message.delay;
         if (message.hastens) this.disk.hasten();
+        return;
+      case 'blockingWrites':
+        this.hasBlockingWrites = message.isOn;
         return;
       case 'stop':
         void this.stop();
@@ -332,6 +337,7 @@ export class RaftNode {
     const driver: Driver = new Driver({
       core,
       storage,
+      hasBlockingWrites: () => this.hasBlockingWrites,
       clock,
       store,
       appliedIndex: snapshot?.index ?? 0,

@@ -348,11 +348,14 @@ export class Cluster {
   async #retuned(change: () => Change | null): Promise<void> {
     const delays = this.network.delays;
     const writeDelay = this.disks.delay;
+    const { blockingWrites } = this.settings;
     const described = change();
     this.guard.expect(this.tuning.slowed);
     if (described === null) return;
     if (!isDeepStrictEqual(writeDelay, this.disks.delay))
       for (const id of this.servers) this.sendDiskDelay(id, this.disks.ownDelay(id) === null);
+    if (blockingWrites !== this.settings.blockingWrites)
+      for (const id of this.servers) this.members.send(id, this.#nodeConfigs.blockingMessage());
     const applyAtMs = this.network.refresh();
     if (!isDeepStrictEqual(delays, this.network.delays)) this.#forgetRoundTrips(applyAtMs, delays);
     for (const id of this.servers)

@@ -2,6 +2,8 @@ import { settingsById, type LinkSnapshot } from '../../shared/cluster/clusterSna
 import type { LinkRule, ToNode } from '../../shared/cluster/control/toNode';
 import type { Distribution } from '../../shared/delays/distribution';
 import { linkDelays } from '../../shared/delays/places';
+import { nextMessageMs, retransmissionOn, type Retransmission } from '../../shared/delays/retransmission';
+import { scaledDelay } from '../../shared/delays/scaledDelay';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { ClusterClock } from '../basics/clusterClock';
@@ -42,10 +44,20 @@ export class Network {
 
   rules(node: NodeId): LinkRule[] {
     const all = { ...settingsById(this.#tuning), lossBursts: this.#lossBursts };
-    return rulesOf(this.#faults, node, this.#servers(), all).map((rule) => ({
-      ...rule,
-      delay: this.#slowed(rule.delay),
-    }));
+    return rulesOf(this.#faults, node, this.#servers(), all).map((rule) => {
+      const delay = this.#slowed(rule.delay);
+      return { ...rule, delay, ...(all.transport === 'tcp' && { tcp: this.#retransmission(delay) }) };
+    });
+  }
+
+  /** Returns a link's retransmission, which slow motion stretches as a whole. @param slowed the link's delay */
+  #retransmission(slowed: Distribution): Retransmission {
+    const { settings, slowdown } = this.#tuning;
+    const { firstMs, timeoutMs } = retransmissionOn(
+      scaledDelay(slowed, 1 / slowdown),
+      nextMessageMs(settings),
+    );
+    return { firstMs: slowdown * firstMs, timeoutMs: slowdown * timeoutMs };
   }
 
   #slowed(delay: Distribution): Distribution {

@@ -53,7 +53,7 @@ export class NodeConfigs {
 
   config({ id, starts, port }: NodeHandle): NodeConfig {
     const { tuning, disks, network, traceEvery, clock, hosting } = this.#cluster;
-    const { durability } = this.#cluster.settings;
+    const { durability, blockingWrites } = this.#cluster.settings;
     return {
       id,
       servers: [...this.#firstServers(id, durability === 'memory')],
@@ -66,6 +66,7 @@ export class NodeConfigs {
       durability,
       walPath: durability === 'memory' ? null : disks.logPath(id),
       persist: disks.delayOf(id),
+      ...(blockingWrites && { blockingWrites }),
       links: network.rules(id),
       traceEvery,
       reporting: this.#options.reporting,
@@ -93,6 +94,7 @@ export class NodeConfigs {
       { type: 'retune', applyAtMs, timing: tuning.timing(id) },
       { type: 'links', applyAtMs, links: network.rules(id) },
       { type: 'persist', delay: disks.delayOf(id) },
+      this.blockingMessage(),
       { type: 'trace', every: traceEvery },
       ...(this.reportEveryMs === null
         ? []
@@ -100,6 +102,10 @@ export class NodeConfigs {
       ...(this.#cluster.idleness.isIdle ? [this.idleMessage()] : []),
       ...(this.#cluster.guard.strain ? [{ type: 'hectic', isHectic: true } as const] : []),
     ];
+  }
+
+  blockingMessage(): ToNode {
+    return { type: 'blockingWrites', isOn: this.#cluster.settings.blockingWrites === true };
   }
 
   idleMessage(): ToNode {

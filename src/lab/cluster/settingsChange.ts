@@ -49,6 +49,11 @@ const TUNABLES: Readonly<Record<TunableKey, Tunable>> = {
   loss: { name: 'loss', inWords: ({ loss }) => percentTick(loss) },
   preVote: { name: 'PreVote', inWords: ({ preVote }) => onOff(preVote) },
   checkQuorum: { name: 'CheckQuorum', inWords: ({ checkQuorum }) => onOff(checkQuorum) },
+  transport: { name: 'transport', inWords: ({ transport }) => transport?.toUpperCase() ?? 'not stated' },
+  blockingWrites: {
+    name: 'blocking writes',
+    inWords: ({ blockingWrites = null }) => (blockingWrites === null ? 'not stated' : onOff(blockingWrites)),
+  },
   clientLoadPerSecond: LOAD,
   arrivals: LOAD,
   clients: LOAD,

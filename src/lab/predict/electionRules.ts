@@ -8,8 +8,11 @@ import { systemSetting } from '../../shared/systems/measured';
 /** Returns the rules by which the built-in nodes elect a leader after a crash. */
 export function electionRules(cluster: ClusterDescription): ElectionRules {
   const simulated = asSimulated(cluster);
-  const rulesAt = (ownRange: TimeoutRange | null): ElectionRules =>
-    labElections(nodeTiming(simulated, cluster.candidateTimeout, ownRange));
+  const rulesAt = (ownRange: TimeoutRange | null): ElectionRules => ({
+    ...labElections(nodeTiming(simulated, cluster.candidateTimeout, ownRange)),
+    ...(cluster.transport === 'tcp' && { retransmits: true }),
+    ...(cluster.blockingWrites === true && { diskStallsLeader: true, writesBeforeSending: true }),
+  });
   if (!hasNodeTimeouts(cluster)) return rulesAt(null);
   return {
     ...rulesAt(null),
@@ -22,6 +25,21 @@ export function stabilityRules(cluster: ClusterDescription): ElectionRules {
   const setting = cluster.system && systemSetting(cluster.system, cluster);
   if (setting && !('problem' in setting)) return setting.elections;
   const rules = onTicks(electionRules(atShortestRange(cluster)), cluster.timerQuantumMs);
-  // Lease reads alone make no leader step down.
-  return cluster.checkQuorum ? rules : { ...rules, stepsDown: null };
+  const commandsPerSecond = resentCommandsPerSecond(cluster);
+  return {
+    ...rules,
+    // Lease reads alone make no leader step down.
+    ...(!cluster.checkQuorum && { stepsDown: null }),
+    ...(commandsPerSecond > 0 && { commandsPerSecond }),
+  };
+}
+
+/** Returns the rate of the commands whose loss holds up heartbeats. An assumed write rate sends none. */
+export function resentCommandsPerSecond({
+  transport,
+  loss,
+  assumed,
+  writesPerSecond,
+}: ClusterDescription): number {
+  return transport === 'tcp' && loss > 0 && !assumed.writesPerSecond ? writesPerSecond : 0;
 }

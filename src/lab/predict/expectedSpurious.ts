@@ -51,13 +51,15 @@ export function expectedSpurious(
     basis: [
       `Late or lost heartbeats, from the links’ delay and loss${machine}: ${predictedPerDay(rate.network)}.`,
       ...(elections.retransmits && cluster.loss > 0 ? [RETRANSMISSION_IN_WORDS] : []),
-      ...(awaitsFollowersWrites(elections)
+      ...(awaitsFollowersWrites(elections) && !hasSyncs
         ? [
             `Replies that wait for a follower’s write, at ${writeRateInWords(cluster)}: ${predictedPerDay(rate.disk)}.`,
           ]
         : []),
       ...(hasSyncs
-        ? [`Slow syncs on the leader, at ${writeRateInWords(cluster)}: ${predictedPerDay(rate.disk)}.`]
+        ? [
+            `Slow syncs on ${awaitsFollowersWrites(elections) ? 'the leader or its followers' : 'the leader'}, at ${writeRateInWords(cluster)}: ${predictedPerDay(rate.disk)}.`,
+          ]
         : []),
       ...(stalls === undefined
         ? [
@@ -105,8 +107,8 @@ function stallsInWords({ observedMs, lateHeartbeats }: MeasuredStalls): string {
 export function expectedSpuriousPerDay(experiment: Experiment): number | null {
   const cluster = describeExperiment(experiment);
   if (cluster.lossBursts !== null) return null;
-  // Only a leader that waits for replies can be deposed by a slow disk.
-  const slowDisks = cluster.checkQuorum ? cluster.slowDisks : [];
+  // Only a leader that waits for replies or for its own writes can be deposed by a slow disk.
+  const slowDisks = cluster.checkQuorum || cluster.blockingWrites ? cluster.slowDisks : [];
   return expectedSpurious({ ...cluster, slowDisks }, null).rate?.perDay ?? null;
 }
 

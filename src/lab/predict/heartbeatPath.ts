@@ -13,7 +13,7 @@ const MOST_BLOCKING = 30;
 /** Of more frequent messages, one per this interval stands for the others, ms. */
 const FINEST_BLOCKING_MS = 10;
 /** Rounding tolerance, so that a message arriving exactly at a deadline counts as on time. */
-const ROUNDING_MS = 1e-9;
+export const ROUNDING_MS = 1e-9;
 
 /** Loss and delay of heartbeats on their way to a follower, or on the round trip. */
 export interface Path {
@@ -28,8 +28,8 @@ export interface Path {
     readonly weight: number;
     readonly ranks: typeof TAIL_GRID;
   }[];
-  /** Returns the delays that TCP adds in place of the loss, given the time until the sender's next message. */
-  readonly resends: (nextMessageMs: number) => readonly ResendDelay[];
+  /** Returns the delays that TCP adds in place of the loss under these rules. */
+  readonly resends: (rules: ElectionRules) => readonly ResendDelay[];
 }
 
 export function oneWay(latency: Distribution, loss: number): Path {
@@ -69,7 +69,7 @@ function pathOf(
   loss: number,
   tail: Path['longerThan'],
   quantile: (share: number) => number,
-  resendsOf: Path['resends'],
+  resendsOf: (nextMessageMs: number) => ResendDelay[],
 ): Path {
   const delaysMs = TAIL_GRID.map(({ share }) => quantile(share));
   const arrivals = [...new Set(delaysMs)].map((ms) => {
@@ -79,7 +79,8 @@ function pathOf(
   const likelyShare = 1 - BEYOND * loss;
   const longestMs = likelyShare < 1 ? quantile(likelyShare) : Infinity;
   const known = new Map<number, readonly ResendDelay[]>();
-  const resends: Path['resends'] = (nextMessageMs) => cached(known, nextMessageMs, resendsOf);
+  const resends: Path['resends'] = ({ heartbeatMs, nextMessageMs = heartbeatMs }) =>
+    cached(known, nextMessageMs, resendsOf);
   return { loss, longestMs, longerThan: tail, arrivals, resends };
 }
 
@@ -131,7 +132,8 @@ export function silenceIn(path: Path, rules: ElectionRules, arrivalMs: number, w
     without += blocked;
     if (blocked <= BEYOND * without) break;
   }
-  return { after, without };
+  // The sum is the mean number of messages that block the link, and any one of them suffices.
+  return { after, without: -Math.expm1(-without) };
 }
 
 /** @param earlyShare probability that the heartbeat sent at time 0, unless lost, arrives before the silent window */
@@ -143,9 +145,9 @@ export const silentAt = ({ after, without }: Silence, earlyShare: number): numbe
  *
  * @param leastMs the delay of the last heartbeat. No message counts as quicker, so that jitter never lowers a rate.
  */
-function blocks(path: Path, { heartbeatMs }: ElectionRules, leastMs: number, ms: number): number {
+function blocks(path: Path, rules: ElectionRules, leastMs: number, ms: number): number {
   let total = 0;
-  for (const again of path.resends(heartbeatMs))
+  for (const again of path.resends(rules))
     total += again.chance * (leastMs + again.ms > ms ? 1 : path.longerThan(ms - again.ms));
   return Math.min(1, total);
 }

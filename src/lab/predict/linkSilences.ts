@@ -1,10 +1,19 @@
 import { sumSimple as sum } from 'simple-statistics';
 import { cached, once } from '../../shared/basics/cache';
+import { medianOf } from '../../shared/delays/delayTail';
 import { formatDistribution, type Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
-import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
+import {
+  oneWay,
+  ROUNDING_MS,
+  roundTrip,
+  silenceAfter,
+  silenceIn,
+  silentAt,
+  type Path,
+} from './heartbeatPath';
 import { heldReplies, type HeldReplies } from './heldReplies';
-import { meanOfFalling, NEGLIGIBLE } from './quadrature';
+import { meanOfFalling, NEGLIGIBLE, quantileOf } from './quadrature';
 
 /** Integration error allowed per heartbeat arrival time, as a fraction of the running total. */
 const ERROR_PER_ARRIVAL = 0.005;
@@ -24,10 +33,16 @@ export interface ReplyMoment {
 export class LinkSilences {
   readonly heartbeats: () => Path;
   readonly answers: () => Path;
+  /** The heartbeats' path with only its loss, and with only its delay. Over TCP, either suffices for a silence. */
+  readonly #lossAndDelay: () => readonly Path[];
 
   constructor(latency: Distribution, loss: number) {
     this.heartbeats = once(() => oneWay(latency, loss));
     this.answers = once(() => roundTrip(latency, loss));
+    this.#lossAndDelay = once(() => [
+      oneWay({ kind: 'fixed', ms: medianOf(latency) }, loss),
+      oneWay(latency, 0),
+    ]);
   }
 
   /**
@@ -37,6 +52,7 @@ export class LinkSilences {
    */
   readonly timeouts = perRules((rules: ElectionRules, longerMs: readonly number[]): number => {
     const path = this.heartbeats();
+    if (rules.retransmits) return timeoutsOverTcp(path, rules, longerMs);
     let total = 0;
     for (const [i, { ms, weight }] of path.arrivals.entries()) {
       const timesOut = (u: number): number =>
@@ -53,15 +69,17 @@ export class LinkSilences {
   readonly grants = perRules((rules: ElectionRules): number => {
     const { refuses, follower } = rules;
     const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
-    const path = this.heartbeats();
-    let most = 0;
-    for (const { ms } of path.arrivals) {
-      const earlyShare = 1 - path.longerThan(ms);
-      const isDeaf = (u: number): number =>
-        silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
-      most = Math.max(most, meanOfFalling(isDeaf, most / 10 + NEGLIGIBLE));
-    }
-    return Math.min(1, most);
+    const perCause = (rules.retransmits ? this.#lossAndDelay() : [this.heartbeats()]).map((path) => {
+      let most = 0;
+      for (const { ms } of path.arrivals) {
+        const earlyShare = 1 - path.longerThan(ms);
+        const isDeaf = (u: number): number =>
+          silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
+        most = Math.max(most, meanOfFalling(isDeaf, most / 10 + NEGLIGIBLE));
+      }
+      return most;
+    });
+    return Math.min(1, sum(perCause));
   });
 
   /** Returns the moments of the follower's replies, for a leader that waits `patience` for replies. */
@@ -104,6 +122,30 @@ export class LinkSilences {
     };
     return sum(writes.map(({ ms, weight }) => weight * after(ms))) / sum(writes.map(({ weight }) => weight));
   }
+}
+
+/**
+ * Like `LinkSilences.timeouts`, for a link on which only the next heartbeat has to be late. The timeouts that each
+ * number of losses outlasts by itself are counted exactly, so that the error of the integral cannot hide what jitter adds.
+ */
+function timeoutsOverTcp(path: Path, rules: ElectionRules, longerMs: readonly number[]): number {
+  let [byLoss, byJitter] = [0, 0];
+  for (const [i, { ms, weight }] of path.arrivals.entries()) {
+    for (const again of path.resends(rules)) {
+      const lateMs = rules.heartbeatMs + again.ms - (longerMs[i] ?? 0) - ROUNDING_MS;
+      const spareMs = (u: number): number => waitQuantile(rules.follower, u) - lateMs;
+      const outlasted = spareMs(0) >= 0 ? 0 : spareMs(1) < 0 ? 1 : quantileOf(spareMs, 0, 1);
+      const chance = weight * again.chance;
+      byLoss += chance * outlasted;
+      if (outlasted === 1) continue;
+      const timesOut = (share: number): number =>
+        chance *
+        (1 - outlasted) *
+        path.longerThan(ms + Math.max(0, spareMs(outlasted + share * (1 - outlasted))));
+      byJitter += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * byJitter + NEGLIGIBLE);
+    }
+  }
+  return Math.min(1, byLoss + byJitter);
 }
 
 /** Returns a function that gives equal delays one `LinkSilences`, for links with this loss. */

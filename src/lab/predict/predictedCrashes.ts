@@ -21,7 +21,7 @@ const kept = new LruCache<SimulatedCrashes | LabError>(8);
 type LeftOut =
   // `electionRules` takes the timeouts and the protocol options.
   | ('electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'heartbeatMs' | 'nodeTimeouts' | 'candidateTimeout')
-  | ('system' | 'preVote' | 'checkQuorum' | 'leaseReads')
+  | ('system' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'transport' | 'blockingWrites')
   // Stalls and the write rate affect spurious elections, but no failover.
   | ('stalls' | 'writesPerSecond')
   | CoreOnly;

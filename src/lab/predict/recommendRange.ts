@@ -4,6 +4,7 @@ import { percentTick } from '../../shared/basics/format';
 import { canonical, same } from '../../shared/basics/same';
 import { ASSUMED_STALLS } from '../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
+import { usesWriteRate } from '../../shared/cluster/settings';
 import { withUsualJitter } from '../../shared/delays/jitter';
 import {
   DEFAULT_TIMEOUTS,
@@ -20,6 +21,7 @@ import type { RangeQuestion } from '../../shared/predict/adviceInputs';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { curedInstabilities } from '../../shared/predict/failureCase';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
+import { resentCommandsPerSecond } from './electionRules';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';
 import { FINE } from './rangeSample';
@@ -36,18 +38,17 @@ const MOST_SAMPLES = 600;
 const models = new LruCache<RangeModel>(1);
 
 /**
- * Returns what a model of a cluster's ranges depends on. Client load delays the failovers of all ranges alike, and its
- * writes hold up replies only with CheckQuorum.
+ * Returns what a model of a cluster's ranges depends on. Client load delays the failovers of all ranges alike.
  */
 function forAnyRange(cluster: ClusterDescription): ClusterDescription {
-  const writesPerSecond = cluster.checkQuorum ? cluster.writesPerSecond : 0;
+  const writesPerSecond = usesWriteRate(cluster) ? cluster.writesPerSecond : 0;
   return { ...withoutLoad(withTimeouts(cluster, DEFAULT_TIMEOUTS)), writesPerSecond };
 }
 
 /** Caches the last cluster's model, as most requests only try another range in the same cluster. */
 export function rangeModel(described: ClusterDescription): RangeModel {
   const cluster = forAnyRange(described);
-  const key = canonical({ ...cluster, assumed: null });
+  const key = canonical({ ...cluster, assumed: resentCommandsPerSecond(cluster) });
   if ((models.get(key)?.samples ?? 0) > MOST_SAMPLES) models.set(key, new RangeModel(cluster));
   return cached(models, key, () => new RangeModel(cluster));
 }

@@ -4,8 +4,9 @@ import { preferredNodes } from '../../shared/cluster/nodeTimeouts';
 import type { SpuriousRate } from '../../shared/predict/advice';
 import { writesPerDay, type ClusterDescription } from '../../shared/predict/description';
 import { isNone, NO_DELAY } from '../../shared/delays/distribution';
-import { medianOf, normalTail } from '../../shared/delays/delayTail';
+import { delayQuantile, medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
+import { nextMessageMs } from '../../shared/delays/retransmission';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import {
   awaitsFollowersWrites,
@@ -15,11 +16,12 @@ import {
   type ElectionRules,
 } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
+import { blockedPerDay, type FollowerWrites } from './blockingWrites';
 import { oneWay, type Path } from './heartbeatPath';
 import { holdNothing } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
-import { sharedSilences, type LinkSilences } from './linkSilences';
-import { quantileOf } from './quadrature';
+import { perRules, sharedSilences, type LinkSilences } from './linkSilences';
+import { quantileOf, TAIL_GRID } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY } from './stallModel';
 
 export interface SpuriousEnvironment extends ClusterDescription {
@@ -66,6 +68,14 @@ export class SpuriousModel {
   readonly #tooMany: number;
   readonly #seats: readonly Seat[];
   readonly #writes = once(() => oneWay(this.#environment.persist, 0).arrivals);
+  readonly #writesOfMajority = once((): FollowerWrites => {
+    const areDone = (share: number): number =>
+      1 - atLeast(this.#tooMany, Array<number>(this.#followers).fill(1 - share));
+    return TAIL_GRID.map(({ share, weight }) => ({
+      ms: delayQuantile(quantileOf(areDone, share, 1), this.#environment.persist),
+      weight,
+    }));
+  });
 
   /** @param silencesOf links to share with other models of the same loss */
   constructor(environment: SpuriousEnvironment, silencesOf = sharedSilences(environment.loss)) {
@@ -112,11 +122,25 @@ export class SpuriousModel {
   #rateOfOneStream(rules: ElectionRules, newTermsPerDay: number): SpuriousRate {
     const { network, held } = this.#amongLeaders(rules, newTermsPerDay);
     const syncs = { perDay: writesPerDay(this.#environment), duration: this.#environment.persist };
-    const sources = [this.#environment.stalls, rules.diskStallsLeader ? syncs : undefined];
+    const isStall = rules.diskStallsLeader && !rules.writesBeforeSending;
+    const sources = [this.#environment.stalls, isStall ? syncs : undefined];
     const otherTermsPerDay = newTermsPerDay + network + held;
     const [stalls = 0, synced = 0] = electionsPerDay(rules, this.#followers, sources, otherTermsPerDay);
-    const disk = held + synced;
+    const disk = held + synced + this.#blockedPerDay(rules);
     return { perDay: network + stalls + disk, network, stalls, disk };
+  }
+
+  #blockedPerDay(rules: ElectionRules): number {
+    if (!rules.writesBeforeSending) return 0;
+    const { persist: duration, writesPerSecond: perSecond } = this.#environment;
+    const preVoteMs = rules.preVote ? Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs)) : 0;
+    return blockedPerDay(
+      rules,
+      this.#followers,
+      { perSecond, duration },
+      this.#writesOfMajority(),
+      preVoteMs,
+    );
   }
 
   /**
@@ -129,7 +153,10 @@ export class SpuriousModel {
     const nearestMs = Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs));
     const terms = this.#seats.map(({ nodes, majorityRoundTripMs, followers }) => {
       const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
-      const silences = sum(timings.map((late) => late.chance * this.#networkPerDay(late.rules, followers)));
+      const silences = Math.max(
+        sum(timings.map((late) => late.chance * this.#networkPerDay(late.rules, followers))),
+        rules.commandsPerSecond === undefined ? 0 : this.#networkPerDay(underLoad(rules), followers),
+      );
       const network = this.#withFailedStarts(rules, followers, silences, NO_WRITES);
       const withWrites = rules.firstReplyAwaitsEntry
         ? this.#withFailedStarts(rules, followers, silences, this.#writes())
@@ -245,7 +272,8 @@ export class SpuriousModel {
     const { stepsDown } = rules;
     if (stepsDown === null) return perDay;
     const patienceMs = waitQuantile(stepsDown, 0);
-    const unanswered = eachOf(followers, ({ link }) => link.unanswered(rules, patienceMs, writes));
+    const leftMs = patienceMs - (rules.writesBeforeSending ? (writes[0]?.ms ?? 0) : 0);
+    const unanswered = eachOf(followers, ({ link }) => link.unanswered(rules, leftMs, writes));
     const fails = atLeast(this.#tooMany, unanswered);
     if (fails === 0) return perDay;
     const endsPerDay = perDay + NEW_TERMS_PER_DAY;
@@ -254,6 +282,19 @@ export class SpuriousModel {
     return Math.max(perDay, spuriousShare / meanTermDays);
   }
 }
+
+/**
+ * Returns the rules of a leader whose commands and commit notices count as heartbeats. Over TCP they reveal a loss
+ * sooner, but each can be lost itself, so the worse of a busy and an idle leader decides.
+ */
+const underLoad = perRules((rules): ElectionRules => {
+  const { heartbeatMs, commandsPerSecond: clientLoadPerSecond = 0 } = rules;
+  return {
+    ...rules,
+    heartbeatMs: 1000 / (1000 / heartbeatMs + 2 * clientLoadPerSecond),
+    nextMessageMs: nextMessageMs({ heartbeatMs, clientLoadPerSecond }),
+  };
+});
 
 /**
  * Returns the chance that a rival leaves a node the time to win. A node that is farther from a majority wins only if no

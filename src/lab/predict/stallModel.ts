@@ -78,7 +78,7 @@ export function measuredElectionsPerDay(
 }
 
 /** The `p`-quantile of the silence that ends a leader's term, ms. */
-function firstTimeoutMs(rules: ElectionRules, followers: number, p: number): number {
+export function firstTimeoutMs(rules: ElectionRules, followers: number, p: number): number {
   return Math.min(ownLimitMs(rules), waitQuantile(rules.follower, 1 - (1 - p) ** (1 / followers)));
 }
 
@@ -88,6 +88,10 @@ function ownLimitMs({ stepsDown, stepsDownAfterStall = false }: ElectionRules): 
 }
 
 /** Returns the probability that the gap in heartbeats caused by a stall is longer than `waitMs`. */
-function outlasts({ heartbeatMs }: ElectionRules, duration: Distribution, waitMs: number): number {
+export function outlasts(
+  { heartbeatMs }: Pick<ElectionRules, 'heartbeatMs'>,
+  duration: Distribution,
+  waitMs: number,
+): number {
   return meanOfFalling((phase) => longerThan(waitMs - heartbeatMs * (1 - phase), duration));
 }

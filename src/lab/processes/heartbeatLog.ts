@@ -69,6 +69,10 @@ function sentBetween(
 ): readonly SentMessage[] {
   return traces
     .filter((trace) => trace.from === from && trace.to === to && trace.atMs <= untilMs)
-    .map(({ atMs, delayMs }) => ({ atMs, arrivesMs: delayMs === null ? Infinity : atMs + delayMs }))
+    .map(({ atMs, delayMs, isHeldUp }) => ({
+      atMs,
+      arrivesMs: delayMs === null ? Infinity : atMs + delayMs,
+      isHeldUp,
+    }))
     .sort((a, b) => a.atMs - b.atMs);
 }

@@ -34,7 +34,7 @@ export function settingsSection(report: RunReport): Block | null {
 }
 
 function serversInWords({
-  experiment: { engine, system },
+  experiment: { engine, system, cluster },
   versions,
   unknownSettings,
 }: RunReport['file']): string {
@@ -46,7 +46,7 @@ function serversInWords({
   }
   return unknownSettings?.includes('system')
     ? 'The servers were real processes on one machine.'
-    : 'The servers were real processes on one machine, communicating over UDP on loopback; their transport adds the link delays.';
+    : `The servers were real processes on one machine, communicating over UDP on loopback; their transport adds the link delays${cluster.transport === 'tcp' ? ', and orders and resends messages as TCP does' : ''}.`;
 }
 
 function trialsRow({ trials, precision }: Experiment, done: number): [string, string, string] {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { columnOf, csvRows, VERSION_COLUMN } from '../../shared/basics/csv';
+import { TRAIT_KEYS } from '../../shared/cluster/traits';
 import { withDelayLabels } from '../../shared/delays/distribution';
 import { SPLIT_VOTE_COLUMN, splitVoteOf, type TrialField } from '../../shared/results/trialColumns';
 import { columnsBesides, settingFields } from '../../shared/settings/columns';
@@ -46,6 +47,7 @@ const SHOWN: readonly SettingId[] = [
   'clients',
   'nodeTimeouts',
   ...JUDGED_IDS,
+  ...TRAIT_KEYS,
 ];
 const SHOWN_NAMES = ['system', 'faults', ...SHOWN.map((id) => SETTINGS[id].column?.name)];
 const APPENDED = columnsBesides(RELEASED).filter(({ name }) => SHOWN_NAMES.includes(name));

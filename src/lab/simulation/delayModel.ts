@@ -2,14 +2,18 @@ import type { Distribution } from '../../shared/delays/distribution';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LinkConditions } from '../../shared/cluster/linkConditions';
 import { linkTable } from '../../shared/delays/places';
+import { nextMessageMs, retransmissionOn, type Retransmission } from '../../shared/delays/retransmission';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { Message } from '../../node/raft/types';
 import type { Random } from '../../node/random';
 import { BurstyLinks } from '../../node/transport/burstyLinks';
 import { drawDelayMs } from '../../node/transport/delay';
+import { drawMessageResentMs, TcpStreams } from '../../node/transport/tcpStreams';
 
 /** How long messages, writes and timers take. Each call draws a new value. */
 export interface DelayModel {
+  /** Whether every message waits for its sender's writes, not only those that depend on them. */
+  readonly hasBlockingWrites?: boolean;
   /**
    * Draws the one-way delay of a message sent at `sentMs`, ms. Returns Infinity if the message is lost.
    *
@@ -39,7 +43,10 @@ export function drawSumMs(delay: SummedDelay, random: Random): number {
  */
 export const SHORTEST_DELAY_MS = 1e-6;
 
+const linkOf = ({ from, to }: Message): number => from * 0x1_0000 + to;
+
 export class SimulatedDelays implements DelayModel {
+  readonly hasBlockingWrites: boolean;
   /** Returns the default delay of a link, used unless the link's conditions override it. */
   readonly latency: (from: NodeId, to: NodeId) => SummedDelay;
   /** Per-node write delays that override the environment's, indexed by node id. */
@@ -47,6 +54,9 @@ export class SimulatedDelays implements DelayModel {
   readonly #experiment: Experiment;
   readonly #source: { readonly random: Random };
   readonly #burstyLinks: BurstyLinks;
+  /** Null unless messages travel over TCP. */
+  readonly #streams: TcpStreams | null;
+  readonly #retransmission: (from: NodeId, to: NodeId) => Retransmission;
 
   /** @param source holds the current trial's random number generator */
   constructor(experiment: Experiment, source: { readonly random: Random }) {
@@ -55,11 +65,15 @@ export class SimulatedDelays implements DelayModel {
     this.#experiment = experiment;
     this.#source = source;
     this.#burstyLinks = new BurstyLinks(() => source.random());
+    this.hasBlockingWrites = cluster.blockingWrites === true;
+    this.#streams = cluster.transport === 'tcp' ? new TcpStreams() : null;
+    this.#retransmission = linkTable(cluster, (delay) => retransmissionOn(delay, nextMessageMs(cluster)));
   }
 
-  /** Resets the loss bursts and disk delays for a new attempt at a trial. */
+  /** Resets the links and disk delays for a new attempt at a trial. */
   clear(): void {
     if (this.#experiment.environment.lossBursts !== null) this.#burstyLinks.clear();
+    this.#streams?.clear();
     this.#persist = [];
     for (const { node, delay } of this.#experiment.conditions.slowDisks) this.#persist[node] = delay;
   }
@@ -70,17 +84,38 @@ export class SimulatedDelays implements DelayModel {
     this.#persist[node] = delay ?? slowDisks.find((disk) => disk.node === node)?.delay;
   }
 
-  messageDelayMs({ from, to }: Message, sentMs: number, own?: LinkConditions): number {
-    const { random } = this.#source;
-    const loss = own?.loss ?? this.#experiment.cluster.loss;
+  messageDelayMs(message: Message, sentMs: number, own?: LinkConditions): number {
+    const { cluster } = this.#experiment;
+    const loss = own?.loss ?? cluster.loss;
+    const link = linkOf(message);
+    if (this.#streams === null)
+      return this.#isLost(link, loss, sentMs, 0) ? Infinity : this.#linkMs(message, own);
+    if (loss === 1) return Infinity;
+    const retransmission = own?.delay
+      ? retransmissionOn(own.delay, nextMessageMs(cluster))
+      : this.#retransmission(message.from, message.to);
+    const resentAfterMs = drawMessageResentMs(message, retransmission, (afterMs) =>
+      this.#isLost(link, loss, sentMs, afterMs),
+    );
+    return this.#streams.delayMs(link, sentMs, this.#linkMs(message, own), resentAfterMs);
+  }
+
+  /** Whether a retransmission delays the latest message on this message's link. */
+  isHeldUp(message: Message): boolean {
+    return this.#streams?.isHeldUp(linkOf(message)) ?? false;
+  }
+
+  #isLost(link: number, loss: number, sentMs: number, afterMs: number): boolean {
     const { lossBursts } = this.#experiment.environment;
-    if (loss > 0 && random() < loss) return Infinity;
-    const link = from * 0x1_0000 + to;
-    if (lossBursts !== null && this.#burstyLinks.loses(link, lossBursts, sentMs)) return Infinity;
+    if (loss > 0 && this.#source.random() < loss) return true;
+    return lossBursts !== null && this.#burstyLinks.loses(link, lossBursts, sentMs, afterMs);
+  }
+
+  #linkMs({ from, to }: Message, own: LinkConditions | undefined): number {
     const latency = own?.delay
       ? [own.delay, this.#experiment.environment.ownLatency]
       : this.latency(from, to);
-    return Math.max(SHORTEST_DELAY_MS, drawSumMs(latency, random));
+    return Math.max(SHORTEST_DELAY_MS, drawSumMs(latency, this.#source.random));
   }
 
   arrivesTwice({ duplicate = 0 }: LinkConditions): boolean {

@@ -162,14 +162,17 @@ export class Failovers {
       to.durableMs = -Infinity;
       let received;
       do {
+        if (received !== undefined) this.#lastMessages.unblock();
         received = this.#lastMessages.draw(from.node, to.node);
         this.#hearLeader(to, from, received.heardMs);
         // Redraw if the server would have campaigned before the crash.
       } while (to.standsMs <= 0);
       // A unary minus would give -0, which makes V8 store every log as a heap number.
       to.log = 0 - received.missing;
-      for (const atMs of received.laterMs)
-        this.#queue.push(atMs, { type: 'heartbeat', from, to, term: 0, log: 0, campaign: null });
+      for (const atMs of received.laterMs) {
+        const log = atMs < received.completeMs ? to.log : 0;
+        this.#queue.push(atMs, { type: 'heartbeat', from, to, term: 0, log, campaign: null });
+      }
     }
   }
 
@@ -297,6 +300,13 @@ export class Failovers {
     if (campaign !== null && isFree) campaign.behind = from.behind |= bit;
     else if (campaign !== null && term === to.term) campaign.elsewhere |= bit;
     if (to.term > from.term) this.#reply('refusal', to, from, to.term, nowMs, null);
+    else this.#refuse(to, from, nowMs);
+  }
+
+  /** Sends a refusal that changes nothing at the candidate. Over TCP, it can still hold up the messages behind it. */
+  #refuse(voter: Server, candidate: Server, nowMs: number): void {
+    if (this.#rules.retransmits)
+      this.#delays.messageMs('vote', voter.node, candidate.node, Math.max(nowMs, voter.durableMs));
   }
 
   #answerLeader({ type, from, to, term, log }: Message, nowMs: number): void {
@@ -306,6 +316,7 @@ export class Failovers {
     }
     this.#adopt(to, term, nowMs);
     this.#hearLeader(to, from, nowMs);
+    if (from === this.#crashed) to.log = Math.max(to.log, log);
     // A first entry is refused unless the follower has the entry before it. A resent one comes with all that it needs.
     if (type === 'entry' && to.log < term && (log === term || to.log >= log)) {
       to.log = term;
@@ -346,6 +357,7 @@ export class Failovers {
     server.campaign = null;
     for (const other of this.#servers) other.answeredMs = nowMs;
     this.#awaitQuorum(server, nowMs);
+    if (this.#rules.writesBeforeSending) this.#write(server, nowMs);
     this.#sendHeartbeats('entry', server, nowMs);
     server.log = server.term;
   }
@@ -392,9 +404,10 @@ export class Failovers {
     from: Server,
     to: Server,
     term: number,
-    atMs: number,
+    readyMs: number,
     campaign: Campaign | null,
   ): void {
+    const atMs = this.#rules.writesBeforeSending ? Math.max(readyMs, from.durableMs) : readyMs;
     const tookMs = this.#delays.messageMs(type, from.node, to.node, atMs);
     if (tookMs !== Infinity)
       this.#queue.push(atMs + tookMs, { type, from, to, term, log: from.log, campaign });

@@ -21,10 +21,11 @@ export class HeartbeatLog implements HeartbeatTraffic {
     this.#simulator = simulator;
   }
 
-  sent({ type, from, to }: Message, atMs: number, arrivesMs: number): void {
+  sent(message: Message, atMs: number, arrivesMs: number): void {
+    const { type, from, to } = message;
     if (type !== 'AppendEntries' && type !== 'AppendEntriesReply') return;
     const sent = sentBetween(type === 'AppendEntries' ? this.#requests : this.#answers, from, to);
-    sent.push({ atMs, arrivesMs });
+    sent.push({ atMs, arrivesMs, isHeldUp: this.#simulator.isHeldUp(message) });
     if (sent.length > 2 * KEPT) sent.splice(0, KEPT);
   }
 

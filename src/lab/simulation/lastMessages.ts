@@ -8,6 +8,8 @@ import type { FailoverDelays, FailoverEnvironment } from './failoverDelays';
 
 /** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */
 const MOST_UNDER_WAY = 40;
+/** Tolerance for floating-point error, so that a command waits for its own write. */
+const ROUNDING = 1e-9;
 
 /** The messages that a follower receives from a leader that crashes at time 0. */
 export interface Received {
@@ -15,8 +17,17 @@ export interface Received {
   heardMs: number;
   /** Arrival times of the messages that a timeout or another server's request may precede. */
   readonly laterMs: number[];
-  /** Number of the leader's last entries that the follower lacks for good. */
+  /** Number of the leader's last entries that the follower lacks until `completeMs`. */
   missing: number;
+  /** Arrival time of the last of those entries. Infinity if they are lost for good. */
+  completeMs: number;
+}
+
+/** A message on a TCP connection, with the time at which it would arrive if no earlier one held it up. */
+interface Streamed {
+  readonly sentMs: number;
+  readonly atMs: number;
+  readonly isCommand: boolean;
 }
 
 /** Draws the heartbeats, client commands and commit notices that a leader sends before it crashes at time 0. */
@@ -35,9 +46,11 @@ export class LastMessages {
   readonly #commandsEveryMs: number;
   /** Cached `#noticeAfterMs`, indexed by the leader's and the follower's node id. */
   readonly #notices: number[][] = [];
-  readonly #received: Received = { heardMs: 0, laterMs: [], missing: 0 };
+  readonly #received: Received = { heardMs: 0, laterMs: [], missing: 0, completeMs: Infinity };
   /** The messages of the current draw, if later ones can wait for earlier ones. */
-  readonly #stream: { readonly sentMs: number; readonly atMs: number }[] | null;
+  readonly #stream: Streamed[] | null;
+  /** With blocking writes, when each of the last commands and all before it are durable at the leader, latest first. */
+  readonly #durableMs: number[];
   #heartbeatMs = 0;
   /** Time between the last two heartbeats. */
   #lastGapMs = 0;
@@ -62,6 +75,9 @@ export class LastMessages {
     this.#stream = rules.retransmits === true && !this.#isOrderly ? [] : null;
     this.#quietMs = this.#isOrderly ? medianOf(links[0]) : 0;
     this.#commandsEveryMs = 1000 / clientLoadPerSecond;
+    const blockingMs = rules.writesBeforeSending ? 2 * delayQuantile(0.999, environment.persist) : 0;
+    const blocking = Math.min(MOST_UNDER_WAY, Math.ceil(blockingMs / this.#commandsEveryMs));
+    this.#durableMs = Array<number>(blocking).fill(0);
   }
 
   /** Draws where the crash falls between two heartbeats and between two commands, uniformly. */
@@ -72,6 +88,16 @@ export class LastMessages {
     const isExtra = this.#environment.synchronisedHeartbeat === true && !this.#isOrderly;
     this.#lastGapMs = heartbeatMs * (isExtra ? this.#random() : 1);
     if (this.#commandsEveryMs < Infinity) this.#commandMs = -this.#commandsEveryMs * this.#random();
+    let durableMs = -Infinity;
+    for (let before = this.#durableMs.length - 1; before >= 0; before--) {
+      const writtenMs = this.#commandMs - before * this.#commandsEveryMs + this.#delays.writeMs();
+      this.#durableMs[before] = durableMs = Math.max(durableMs, writtenMs);
+    }
+  }
+
+  /** Takes back the last writes, because they would have deposed the leader before its crash. */
+  unblock(): void {
+    this.#durableMs.fill(-Infinity);
   }
 
   /** Draws what one follower receives. The result is valid until the next call. */
@@ -104,12 +130,16 @@ export class LastMessages {
   }
 
   /** Replaces the arrivals with those of a TCP connection, on which no message overtakes another. */
-  #receiveInOrder(stream: { readonly sentMs: number; readonly atMs: number }[]): void {
-    this.#received.heardMs = -Infinity;
-    this.#received.laterMs.length = 0;
+  #receiveInOrder(stream: Streamed[]): void {
+    const received = this.#received;
+    received.heardMs = -Infinity;
+    received.laterMs.length = 0;
     let latestMs = -Infinity;
-    for (const { atMs } of stream.sort((a, b) => a.sentMs - b.sentMs)) {
+    for (const { atMs, isCommand } of stream.sort((a, b) => a.sentMs - b.sentMs)) {
       if (atMs > latestMs) this.#arrive((latestMs = atMs));
+      if (!isCommand || latestMs <= this.#quietMs) continue;
+      received.missing += 1;
+      received.completeMs = latestMs;
     }
     stream.length = 0;
   }
@@ -120,14 +150,23 @@ export class LastMessages {
 
   /** Whether a message sent at this time can arrive after `Received.heardMs`. */
   #mayMatter(sentMs: number, before: number): boolean {
-    return before <= MOST_UNDER_WAY && sentMs + this.#slowMs > this.#received.heardMs;
+    return before <= MOST_UNDER_WAY && this.#leavesMs(sentMs) + this.#slowMs > this.#received.heardMs;
   }
 
-  /** @returns whether the message arrives */
-  #send(leader: NodeId, follower: NodeId, sentMs: number): boolean {
+  /** Returns when a message that is ready at `sentMs` leaves a leader whose writes may block it. */
+  #leavesMs(sentMs: number): number {
+    if (this.#durableMs.length === 0) return sentMs;
+    const before = Math.ceil((this.#commandMs - sentMs) / this.#commandsEveryMs - ROUNDING);
+    return Math.max(sentMs, this.#durableMs[Math.max(0, before)] ?? sentMs);
+  }
+
+  /** @returns false if the message is lost for good. One that a write holds until the crash reaches no follower. */
+  #send(leader: NodeId, follower: NodeId, sentMs: number, isCommand = false): boolean {
+    const leavesMs = this.#leavesMs(sentMs);
+    if (leavesMs > 0) return true;
     if (this.#random() < this.#environment.loss && this.#rules.retransmits !== true) return false;
-    const atMs = sentMs + this.#delays.deliveredMs('heartbeat', leader, follower);
-    this.#stream?.push({ sentMs, atMs });
+    const atMs = leavesMs + this.#delays.deliveredMs('heartbeat', leader, follower);
+    this.#stream?.push({ sentMs, atMs, isCommand });
     this.#arrive(atMs);
     return true;
   }
@@ -154,7 +193,7 @@ export class LastMessages {
       // A leader announces a commit only to a follower that has acknowledged every entry.
       const isAnnounced = noticeMs < everyMs && sentMs + noticeMs < 0;
       if (!mayStayLost && !this.#mayMatter(sentMs + (isAnnounced ? noticeMs : 0), before)) return;
-      if (this.#send(leader, follower, sentMs)) {
+      if (this.#send(leader, follower, sentMs, true)) {
         if (isAnnounced) this.#send(leader, follower, sentMs + noticeMs);
       } else if (Math.min(sentMs + everyMs, this.#heartbeatAfterMs(sentMs)) + roundTripMs > 0) {
         this.#received.missing = before + 1;
@@ -173,7 +212,7 @@ export class LastMessages {
     const known = (this.#notices[leader] ??= []);
     return (known[follower] ??=
       Math.max(this.#roundTripMs(leader, follower), this.#majorityRoundTripMs(leader)) +
-      medianOf(this.#environment.persist));
+      (this.#rules.writesBeforeSending ? 2 : 1) * medianOf(this.#environment.persist));
   }
 
   #majorityRoundTripMs(leader: NodeId): number {

@@ -175,6 +175,11 @@ export class TrialSimulator {
     return this.#delays.latency(from, to);
   }
 
+  /** Whether a retransmission delays a message that has just been sent. */
+  isHeldUp(message: Message): boolean {
+    return this.#delays.isHeldUp(message);
+  }
+
   /** Sets the delay of a server's durable writes from now on. Null restores the initial delay. */
   setPersist(id: NodeId, delay: Distribution | null): void {
     this.#delays.setPersist(id, delay);

@@ -299,8 +299,10 @@ export class VirtualCluster {
   #process(node: Node, output: Output): void {
     const { id } = node.core;
     for (const fact of output.facts) this.#observer.fact({ atMs: this.#nowMs, node: id, fact });
-    this.#sendAll(output.sendNow);
-    const { persist, sendOncePersisted } = output;
+    const { persist, sendNow } = output;
+    let { sendOncePersisted } = output;
+    if (this.#delays.hasBlockingWrites === true) sendOncePersisted = [...sendNow, ...sendOncePersisted];
+    else this.#sendAll(sendNow);
     if (persist !== null) {
       this.#disks[id]?.write(persist);
       const durableMs = this.#nowMs + this.#delays.persistDelayMs(id);

@@ -12,6 +12,7 @@ import { SafetyOfRun } from '../processes/runSafety';
 import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
 import type { Tracing } from '../processes/trialTracing';
 import type { TrialEnding } from '../trial/finishedTrial';
+import { traitsOf } from '../../shared/cluster/traits';
 import { loadOf } from '../../shared/cluster/load';
 import { stretchOf } from '../../shared/experiment/stretching';
 
@@ -182,5 +183,6 @@ function retuneTo({ cluster, conditions }: Experiment): Retune {
     loss,
     nodeTimeouts: conditions.nodeTimeouts,
     ...loadOf(cluster),
+    ...traitsOf(cluster),
   };
 }

@@ -6,6 +6,8 @@ export interface SentMessage {
   readonly atMs: number;
   /** Arrival time in ms, or Infinity if the message was lost or the link was cut. */
   readonly arrivesMs: number;
+  /** Whether it arrives late because TCP resends it, or a message ahead of it. */
+  readonly isHeldUp?: boolean | undefined;
 }
 
 /** A record of the AppendEntries traffic between leaders and followers. Each engine has its own implementation. */
@@ -33,13 +35,23 @@ export class SpuriousCauses {
     this.#traffic = traffic;
   }
 
-  /** Returns why `candidate` received no heartbeat from `leader` in time, or null if unknown. */
-  readonly ofMissedHeartbeat = (candidate: NodeId, leader: NodeId, stoodMs: number): SpuriousCause | null => {
+  /**
+   * Returns why `candidate` received no heartbeat from `leader` in time, or null if unknown.
+   *
+   * @param electedMs the start of this leadership
+   */
+  readonly ofMissedHeartbeat = (
+    candidate: NodeId,
+    leader: NodeId,
+    stoodMs: number,
+    electedMs?: number,
+  ): SpuriousCause | null => {
     const traffic = this.#traffic;
     const cutFromLeader = traffic.isCut(leader, candidate, stoodMs);
     const cause = causeOfMissedHeartbeat({
       sent: traffic.requests(leader, candidate, stoodMs),
       stoodMs,
+      electedMs,
       heartbeatMs: this.#heartbeatMs,
       pausedSince: (atMs) => traffic.wasPaused([leader, candidate], atMs, stoodMs),
       cutFromLeader,
@@ -56,7 +68,7 @@ export class SpuriousCauses {
   readonly ofQuorumLoss = (
     leader: NodeId,
     steppedDownMs: number,
-    electedMs = -Infinity,
+    electedMs?: number,
   ): SpuriousCause | null => {
     const exchanges = this.#votersAt(steppedDownMs)
       .filter((server) => server !== leader)
@@ -65,15 +77,17 @@ export class SpuriousCauses {
     return this.#traffic.isComplete || cause !== 'lateHeartbeat' ? cause : null;
   };
 
-  #exchange(leader: NodeId, follower: NodeId, electedMs: number, untilMs: number): Exchange {
+  #exchange(leader: NodeId, follower: NodeId, electedMs: number | undefined, untilMs: number): Exchange {
     const traffic = this.#traffic;
     const pausedSince = (atMs: number): boolean => traffic.wasPaused([leader, follower], atMs, untilMs);
     const cutTo = traffic.isCut(leader, follower, untilMs);
     const cutFrom = traffic.isCut(follower, leader, untilMs);
-    const requests = traffic.requests(leader, follower, untilMs).filter(({ atMs }) => atMs >= electedMs);
+    const requests = traffic
+      .requests(leader, follower, untilMs)
+      .filter(({ atMs }) => atMs >= (electedMs ?? -Infinity));
     if (traffic.isComplete) {
       const answers = traffic.answers(follower, leader, untilMs);
-      return { requests, answers, pausedSince, cutTo, cutFrom };
+      return { requests, answers, electedMs, pausedSince, cutTo, cutFrom };
     }
     // Without recorded messages, assume that a follower kept responding unless it was paused or cut off.
     const answered = !cutTo && !cutFrom && !pausedSince(-Infinity);
@@ -87,6 +101,8 @@ export interface MissedHeartbeat {
   /** AppendEntries requests from the leader to the follower, in send order. */
   readonly sent: readonly SentMessage[];
   readonly stoodMs: number;
+  /** The start of the leadership, if it is known. */
+  readonly electedMs?: number | undefined;
   readonly heartbeatMs: number;
   /** Returns true if the follower or its leader was paused at any time since `atMs`. */
   readonly pausedSince: (atMs: number) => boolean;
@@ -103,9 +119,27 @@ export function causeOfMissedHeartbeat(missed: MissedHeartbeat): SpuriousCause {
   if (pausedSince(heard?.arrivesMs ?? -Infinity)) return 'paused';
   if (cutFromLeader) return cutToLeader ? 'lostDatagrams' : 'asymmetricLink';
   const since = sent.filter(({ atMs }) => atMs > (heard?.atMs ?? -Infinity));
-  if (since.some(({ arrivesMs }) => arrivesMs === Infinity)) return 'lostDatagrams';
+  if (hasLoss(since)) return 'lostDatagrams';
   const overdueMs = stoodMs - (sent.at(-1)?.atMs ?? -Infinity) - heartbeatMs;
-  return overdueMs > HARMLESS_LATENESS_MS ? 'stall' : 'lateHeartbeat';
+  const isStalled = overdueMs > HARMLESS_LATENESS_MS || wasSentLate(heard, since[0], missed);
+  return isStalled ? 'stall' : 'lateHeartbeat';
+}
+
+/** Whether a loss explains why none of these messages has arrived. Over TCP, all wait for the first. */
+function hasLoss(missing: readonly SentMessage[]): boolean {
+  return missing[0]?.isHeldUp === true || missing.some(({ arrivesMs }) => arrivesMs === Infinity);
+}
+
+/** Whether the heartbeat that is under way lost more time at the leader, such as behind a write, than on its link. */
+function wasSentLate(
+  heard: SentMessage | undefined,
+  next: SentMessage | undefined,
+  { heartbeatMs, electedMs }: MissedHeartbeat,
+): boolean {
+  if (next === undefined) return false;
+  // A new leader's first message is due at once.
+  const dueMs = Math.max(electedMs ?? -Infinity, heard === undefined ? -Infinity : heard.atMs + heartbeatMs);
+  return dueMs > -Infinity && next.atMs - dueMs > Math.max(HARMLESS_LATENESS_MS, slowerByMs(next, heard));
 }
 
 /** The messages between a leader and one follower until the leader stepped down. */
@@ -114,6 +148,8 @@ export interface Exchange {
   readonly requests: readonly SentMessage[];
   /** The follower's AppendEntries responses, in send order. */
   readonly answers: readonly SentMessage[];
+  /** The start of the leadership, if it is known and its messages are recorded. */
+  readonly electedMs?: number | undefined;
   /** Returns true if the leader or the follower was paused at any time since `atMs`. */
   readonly pausedSince: (atMs: number) => boolean;
   readonly cutTo: boolean;
@@ -131,7 +167,11 @@ export function causeOfQuorumLoss(
   steppedDownMs: number,
   heartbeatMs: number,
 ): SpuriousCause | null {
+  const isReached = ({ requests }: Exchange): boolean =>
+    requests.some(({ arrivesMs }) => arrivesMs < Infinity);
+  // Of the followers that never answered, one that is down comes last.
   const byLastAnswer = exchanges
+    .toSorted((a, b) => Number(isReached(b)) - Number(isReached(a)))
     .map((exchange) => ({ exchange, heard: lastHeard(exchange.answers, steppedDownMs) }))
     .sort((a, b) => (b.heard?.arrivesMs ?? -Infinity) - (a.heard?.arrivesMs ?? -Infinity));
   // Subtract 2: one for the 0-based index, and one because the leader counts towards the majority.
@@ -151,7 +191,7 @@ function lastHeard(answers: readonly SentMessage[], byMs: number): SentMessage |
 
 /** Determines why a follower's responses stopped reaching the leader. @param heard the last response that arrived */
 function causeOfSilence(
-  { requests, answers, pausedSince, cutTo, cutFrom }: Exchange,
+  { requests, answers, electedMs, pausedSince, cutTo, cutFrom }: Exchange,
   heard: SentMessage | undefined,
   steppedDownMs: number,
   heartbeatMs: number,
@@ -166,19 +206,36 @@ function causeOfSilence(
     ({ atMs }) => atMs > (lastAnswered?.atMs ?? -Infinity) && atMs < steppedDownMs,
   );
   const unheard = answers.filter(({ atMs }) => atMs > answeredAtMs && atMs <= steppedDownMs);
-  if ([...unanswered, ...unheard].some(({ arrivesMs }) => arrivesMs === Infinity)) return 'lostDatagrams';
+  if (hasLoss(unanswered) || hasLoss(unheard)) return 'lostDatagrams';
 
-  // Stall threshold: half a heartbeat interval is above normal timer lateness, yet too short to lose the quorum.
-  const harmlessMs = heartbeatMs / 2;
   const sendingMs = [...(lastAnswered === undefined ? [] : [lastAnswered]), ...unanswered].map(
     ({ atMs }) => atMs,
   );
-  const leaderStalled = [...sendingMs.slice(1), steppedDownMs].some(
-    (nextMs, i) => nextMs - (sendingMs[i] ?? nextMs) - heartbeatMs > harmlessMs,
+  const atLeaderMs = Math.max(
+    // A new leader's first message is due at once.
+    lastAnswered === undefined && electedMs !== undefined ? (sendingMs[0] ?? steppedDownMs) - electedMs : 0,
+    ...[...sendingMs.slice(1), steppedDownMs].map(
+      (nextMs, i) => nextMs - (sendingMs[i] ?? nextMs) - heartbeatMs,
+    ),
   );
-  const followerStalled = unanswered.some(({ arrivesMs }) => {
-    const answer = unheard.find(({ atMs }) => atMs >= arrivesMs);
-    return (answer?.atMs ?? steppedDownMs) - arrivesMs > harmlessMs;
-  });
-  return leaderStalled || followerStalled ? 'stall' : 'lateHeartbeat';
+  const atFollowerMs = Math.max(
+    0,
+    ...unanswered.map(({ arrivesMs }) => {
+      const answer = unheard.find(({ atMs }) => atMs >= arrivesMs);
+      return (answer?.atMs ?? steppedDownMs) - arrivesMs;
+    }),
+  );
+  const onLinksMs = slowerByMs(unanswered[0], lastAnswered) + slowerByMs(unheard[0], heard);
+  // Half a heartbeat interval is above normal timer lateness. Less counts if the links did not lose more time.
+  const isStalled =
+    Math.max(atLeaderMs, atFollowerMs) > heartbeatMs / 2 ||
+    atLeaderMs + atFollowerMs > Math.max(heartbeatMs / 10, onLinksMs);
+  return isStalled ? 'stall' : 'lateHeartbeat';
+}
+
+/** Returns how much longer a message takes on its link than an earlier one did, if there is one. */
+function slowerByMs(message: SentMessage | undefined, earlier: SentMessage | undefined): number {
+  const onLinkMs = (one: SentMessage | undefined): number =>
+    one === undefined ? 0 : one.arrivesMs - one.atMs;
+  return message === undefined ? 0 : onLinkMs(message) - onLinkMs(earlier);
 }

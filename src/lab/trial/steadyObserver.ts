@@ -11,7 +11,12 @@ export interface ObservedCluster {
   /** Returns true if two nodes can exchange messages in both directions. */
   readonly connected: (a: NodeId, b: NodeId) => boolean;
   /** Returns why the candidate received no heartbeat from the leader in time, or null if unknown. */
-  readonly causeOfMissedHeartbeat: (candidate: NodeId, leader: NodeId, atMs: number) => SpuriousCause | null;
+  readonly causeOfMissedHeartbeat: (
+    candidate: NodeId,
+    leader: NodeId,
+    atMs: number,
+    electedMs?: number,
+  ) => SpuriousCause | null;
   /** Returns why the leader got no responses from a majority in time (CheckQuorum), or null if unknown. */
   readonly causeOfQuorumLoss: (leader: NodeId, atMs: number, electedMs?: number) => SpuriousCause | null;
 }
@@ -122,7 +127,10 @@ export class SteadyObserver {
     if (!this.#reachesMajority(led.leader)) return;
     this.#countedTerm = led.term;
     this.#spurious += 1;
-    const cause = gaveUp === null ? causeOfMissedHeartbeat(candidate, led.leader, atMs) : gaveUp.cause;
+    const cause =
+      gaveUp === null
+        ? causeOfMissedHeartbeat(candidate, led.leader, atMs, this.#electedMs.get(led.leader))
+        : gaveUp.cause;
     if (cause !== null) this.#causes[cause] += 1;
   }
 

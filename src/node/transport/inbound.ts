@@ -7,6 +7,8 @@ import type { Arrival } from './wireFormat';
 /** The receive path of a node: validates and counts datagrams, and delivers each when its simulated link delay ends. */
 export class Inbound {
   private arrived = 0;
+  /** When the latest message of each sender is due, for as long as it waits. */
+  private readonly waitingUntilMs = new Map<NodeId, number>();
   private readonly drops: Record<DropReason, number> = {
     short: 0,
     long: 0,
@@ -51,10 +53,16 @@ export class Inbound {
       return;
     }
     const dueMs = result.dueUs / 1000;
-    if (!this.keepsOrder && dueMs <= this.clock.nowMs()) this.deliver(result);
-    else
-      this.clock.runAbout(dueMs, () => {
-        this.deliver(result);
-      });
+    const { from } = result.message;
+    const wouldOvertake = (this.waitingUntilMs.get(from) ?? Infinity) <= dueMs;
+    if (!this.keepsOrder && !wouldOvertake && dueMs <= this.clock.nowMs()) {
+      this.deliver(result);
+      return;
+    }
+    this.waitingUntilMs.set(from, dueMs);
+    this.clock.runAbout(dueMs, () => {
+      if (this.waitingUntilMs.get(from) === dueMs) this.waitingUntilMs.set(from, Infinity);
+      this.deliver(result);
+    });
   };
 }

@@ -41,7 +41,7 @@ export class Outbound {
     const { message } = envelope;
     const port = ports.get(message.to);
     if (port === undefined) return;
-    const delays = conditioner.delaysTo(message.to, sentMs);
+    const delays = conditioner.delaysOf(message, sentMs);
     this.traceSome(message, sentMs, delays[0] ?? null);
     if (delays.length === 0) {
       this.conditioned += 1;
@@ -62,7 +62,16 @@ export class Outbound {
   private traceSome(message: Message, atMs: number, delayMs: number | null): void {
     if (this.traceEvery === 0 || !this.sample.takes(this.traceEvery)) return;
     const { from, to, term } = message;
-    this.parts.onTrace({ atMs, from, to, kind: kindOf(message), term, delayMs });
+    const isHeldUp = delayMs !== null && this.parts.conditioner.isHeldUp(to);
+    this.parts.onTrace({
+      atMs,
+      from,
+      to,
+      kind: kindOf(message),
+      term,
+      delayMs,
+      ...(isHeldUp && { isHeldUp }),
+    });
   }
 }
 

@@ -1,3 +1,4 @@
+import { drawResentAfterMs, ofLoneMessage, type Retransmission } from '../../shared/delays/retransmission';
 import type { Message } from '../raft/types';
 
 /** The least time between two arrivals on a link, so that rounding cannot reorder them, ms. */
@@ -45,7 +46,12 @@ export class TcpStreams {
   }
 }
 
-/** Whether no heartbeat or reply follows a message on its link, whose acknowledgement could reveal its loss. */
-export function isLone({ type }: Message): boolean {
-  return type === 'RequestVote' || type === 'RequestVoteReply';
+/** Like `drawResentAfterMs`, for a Raft message. No heartbeat or reply follows a vote, or a request for one. */
+export function drawMessageResentMs(
+  { type }: Pick<Message, 'type'>,
+  retransmission: Retransmission,
+  isLost: (afterMs: number) => boolean,
+): number {
+  const isLone = type === 'RequestVote' || type === 'RequestVoteReply';
+  return drawResentAfterMs(isLone ? ofLoneMessage(retransmission) : retransmission, isLost);
 }

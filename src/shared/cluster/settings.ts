@@ -4,6 +4,7 @@ import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../dela
 import { MAX_NODES, nodeIdSchema } from '../basics/ids';
 import { isOpenOrClosed, isSameLoad, loadShape, NOT_BOTH_LOADS, type Load } from './load';
 import { machineShape } from './machineSettings';
+import { traitsShape } from './traits';
 
 export const MAX_TIMEOUT_MS = 60_000;
 
@@ -75,6 +76,7 @@ const clusterShape = {
   loss: z.number().check(z.minimum(0), z.maximum(1)),
   durability: durabilitySchema,
   ...loadShape,
+  ...traitsShape,
 };
 
 /** A cluster as experiments and scenarios store it. */
@@ -136,6 +138,11 @@ export const FIRST_SETTINGS: ClusterSettings = {
 /** Whether a load is the window's default, which demonstrates commits and says nothing about the user's cluster. */
 export function isDemonstrationLoad(load: Load): boolean {
   return isSameLoad({ ...load, leaseReads: null }, FIRST_SETTINGS);
+}
+
+/** Whether the rate of writes bears on the stability of built-in nodes. Over TCP, each write's messages can be lost too. */
+export function usesWriteRate({ checkQuorum, blockingWrites, transport, loss }: CommonSettings): boolean {
+  return checkQuorum || blockingWrites === true || (transport === 'tcp' && loss > 0);
 }
 
 /** Extracts the basic timing fields from settings, omitting `candidateTimeout` and `leaseMs`. */

@@ -20,6 +20,7 @@ import { INPUT_NAMES } from '../predict/evidence';
 import { trialsCsvSchema } from '../results/export';
 import { targetSchema } from '../results/target';
 import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
+import { traitsShape } from '../cluster/traits';
 import { systemIdSchema } from '../systems';
 import { SETTING_IDS } from '../settings/settings';
 
@@ -92,6 +93,7 @@ const advisorSchema = z.object({
     copiedStall: z.optional(distributionSchema),
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    ...traitsShape,
     leasesOnly: adviceEnvironmentSchema.shape.leasesOnly,
     clientLoadPerSecond: adviceEnvironmentSchema.shape.clientLoadPerSecond,
     assumesLoad: z.boolean().optional(),

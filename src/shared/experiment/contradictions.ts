@@ -4,6 +4,7 @@ import { asClause } from '../basics/format';
 import { nodeLetter, type NodeId } from '../basics/ids';
 import { possibleLeaders } from './participants';
 import { DEFAULT_MAX_TRIALS } from './precision';
+import { statedTraits } from '../cluster/traits';
 import { isNone } from '../delays/distribution';
 import { SYSTEMS } from '../systems';
 import { systemSetting } from '../systems/measured';
@@ -100,6 +101,8 @@ function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
   const isChosen = {
     'cluster.durability': cluster.durability !== 'fsync',
     'cluster.leaseReads': cluster.leaseReads === true,
+    'cluster.transport': 'transport' in statedTraits(cluster),
+    'cluster.blockingWrites': 'blockingWrites' in statedTraits(cluster),
     'conditions.candidateTimeout': conditions.candidateTimeout !== null,
     'conditions.leader': conditions.leader !== undefined,
     'conditions.nodeTimeouts': conditions.nodeTimeouts.length > 0,

@@ -2,6 +2,7 @@ import { same } from '../basics/same';
 import { ASSUMED_STALLS, machineSettingsOf, type MachineSettings } from '../cluster/machineSettings';
 import { withNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
+import { activeTraits, withTraits, type Traits } from '../cluster/traits';
 import { durabilityOf, statedWrite, statesZero, withWrite } from './chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from './conditions';
 import { IDEAL, type StatedEnvironment } from './environment';
@@ -48,14 +49,20 @@ export function withJudged(environment: StatedEnvironment, machine: MachineSetti
 
 /**
  * Gives a result's experiment those parts of `settings` with which its trials would have run the same. That holds for
- * any stalls and write rate, and for some disks: an assumed write time of 1 ms runs like a stated one.
+ * any stalls and write rate, for a trait that is off or unstated, and for some disks: an assumed write time of 1 ms runs
+ * like a stated one.
  */
 export function restated(
   experiment: Experiment,
-  settings: Pick<ClusterSettings, 'durability'> & MachineSettings,
+  settings: Pick<ClusterSettings, 'durability'> & MachineSettings & Traits,
 ): Experiment {
-  const judged = { ...experiment, environment: withJudged(experiment.environment, settings) };
-  const cluster = { ...experiment.cluster, durability: settings.durability };
+  const runsAlike = same(activeTraits(experiment.cluster), activeTraits(settings));
+  const judged = {
+    ...experiment,
+    cluster: runsAlike ? withTraits(experiment.cluster, settings) : experiment.cluster,
+    environment: withJudged(experiment.environment, settings),
+  };
+  const cluster = { ...judged.cluster, durability: settings.durability };
   const withDisk = withWrite({ ...judged, cluster }, settings.persist);
   const diskOf = (one: Experiment) => [durabilityOf(one), one.environment.persist];
   return same(diskOf(withDisk), diskOf(experiment)) ? withDisk : judged;
@@ -68,7 +75,7 @@ export function asExperimentFields(
 ): Pick<Experiment, 'cluster' | 'environment' | 'conditions' | 'assumesWrite'> {
   const { nodeTimeouts, persist, stalls: _stalls, writesPerSecond: _rate, ...cluster } = settings;
   return {
-    cluster,
+    cluster: withTraits(cluster, cluster),
     environment: withJudged({ ...IDEAL, ...(persist && { persist }) }, settings),
     conditions: { ...DEFAULT_CONDITIONS, ...conditions, nodeTimeouts: nodeTimeouts ?? [] },
     ...statesZero(persist),

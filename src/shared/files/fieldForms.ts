@@ -55,7 +55,7 @@ const FORMS: readonly FieldForm[] = [
     takes: 'a fraction from 0 to 1, or a percentage such as 5%',
   },
   {
-    fits: oneOf('preVote', 'checkQuorum', 'leaseReads', 'synchronisedHeartbeat', 'cut'),
+    fits: oneOf('preVote', 'checkQuorum', 'blockingWrites', 'leaseReads', 'synchronisedHeartbeat', 'cut'),
     read: (text) =>
       /^(?:on|yes|true)$/i.test(text) ? true : /^(?:off|no|false)$/i.test(text) ? false : null,
     takes: 'true or false',

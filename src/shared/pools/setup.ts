@@ -1,6 +1,7 @@
 import { cached } from '../basics/cache';
 import { machineSettingsOf } from '../cluster/machineSettings';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
+import { activeTraits, statedTraits, withTraits } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
@@ -65,8 +66,12 @@ const keys = new WeakMap<Setup, string>();
 export function setupKey(setup: Setup): string {
   return cached(keys, setup, () => {
     const active = Object.entries(setup.settings).filter(([, value]) => Boolean(value) && value !== 'even');
-    // A write rate of 0 differs from an assumed one.
-    const settings = { ...Object.fromEntries(active), ...machineSettingsOf(setup.settings) };
+    // A write rate of 0 differs from an assumed one, and a trait that is off from an unstated one.
+    const settings = {
+      ...Object.fromEntries(active),
+      ...machineSettingsOf(setup.settings),
+      ...statedTraits(setup.settings),
+    };
     return canonical([setup.system, settings, faultsKey(setup.own)]);
   });
 }
@@ -95,8 +100,9 @@ export function sameButTimeouts(a: Setup, b: Setup): boolean {
 /** Returns a key that is equal for setups that differ only in their timeouts, heartbeat, faults, disk and stalls. */
 export function clusterKey({ settings, system }: Setup): string {
   const { cluster } = DEFAULT_EXPERIMENT;
-  // Several statements of a disk run alike, so only `restated` can tell whether a run has it.
-  const common: CommonSettings = { ...asExperimentFields(settings).cluster, durability: cluster.durability };
+  // Several statements of a disk or a trait run alike, so only `restated` can tell whether a run has it.
+  const running = withTraits(asExperimentFields(settings).cluster, activeTraits(settings));
+  const common: CommonSettings = { ...running, durability: cluster.durability };
   return setupKey({
     settings: { ...withTimeouts(common, timeoutsOf(cluster)), nodeTimeouts: settings.nodeTimeouts },
     system,

@@ -8,6 +8,7 @@ import { MAX_NODES, type NodeId } from '../basics/ids';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
 import { stallsSchema, writeRateSchema } from '../cluster/machineSettings';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } from '../cluster/settings';
+import { traitsShape } from '../cluster/traits';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 import type { FailureCase } from './failureCase';
@@ -62,6 +63,7 @@ export const adviceEnvironmentSchema = z
     stalls: stallsSchema,
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    ...traitsShape,
     /** Set if lease reads stand in for CheckQuorum. Followers then ignore candidates, but no leader steps down. */
     leasesOnly: z.literal(true).optional(),
     /** Client commands per second, which reset the followers' timers. Not used with `system`. Defaults to none. */

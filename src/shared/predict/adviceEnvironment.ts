@@ -44,6 +44,8 @@ export function adviceEnvironmentOf(cluster: ClusterDescription): AdviceEnvironm
     stalls,
     preVote,
     checkQuorum,
+    transport: cluster.transport ?? undefined,
+    blockingWrites: cluster.blockingWrites ?? undefined,
     leasesOnly: checkQuorum === cluster.checkQuorum ? undefined : true,
     clientLoadPerSecond: clientLoadPerSecond > 0 ? clientLoadPerSecond : undefined,
     writesPerSecond: isRateImplied ? undefined : writesPerSecond,

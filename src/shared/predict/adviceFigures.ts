@@ -24,6 +24,7 @@ import {
   type GoalVerdict,
   type Timeouts,
 } from './advice';
+import { usesWriteRate } from '../cluster/settings';
 import { describeAdvised } from './adviceEnvironment';
 import type { ClusterDescription } from './description';
 import {
@@ -119,7 +120,7 @@ export function adviceFigures(
     p99DowntimeMs: failover,
     spuriousPerDay: basisOf(
       request,
-      describeAdvised(request).checkQuorum ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
+      usesWriteRate(describeAdvised(request)) ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
     ),
     splitVotes: failover,
     heartbeatsPerSecond: `${settings}, summed over all followers`,

@@ -75,13 +75,18 @@ export function withLiveCluster(experiment: Experiment, live: WantedCluster): Ex
 
 /** Returns a note if the advice for the user's disk rests on a write rate that the user did not state. */
 export function writeRateRemarks(live: ClusterSettings): Remark[] {
-  const { checkQuorum, persist, writesPerSecond, assumed } = describeLive(live);
-  if (!checkQuorum || !assumed.writesPerSecond || longestDelayMs(persist) <= ASSUMED_WRITE.ms) return [];
+  const { checkQuorum, blockingWrites, persist, writesPerSecond, assumed } = describeLive(live);
+  if (
+    !(checkQuorum || blockingWrites) ||
+    !assumed.writesPerSecond ||
+    longestDelayMs(persist) <= ASSUMED_WRITE.ms
+  )
+    return [];
   return [
     {
       level: 'note',
       brief: `Assumes ${writesPerSecond} writes per second.`,
-      text: `With CheckQuorum, more writes to a slow disk need longer timeouts. The advice assumes ${writesPerSecond} per second: enter your write rate under More settings.`,
+      text: `With ${blockingWrites ? 'blocking writes' : 'CheckQuorum'}, more writes to a slow disk need longer timeouts. The advice assumes ${writesPerSecond} per second: enter your write rate under More settings.`,
     },
   ];
 }

@@ -1,12 +1,13 @@
 import { percent } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
+import { TRAIT_KEYS, traitsInWords, type Traits } from '../cluster/traits';
 import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
 import { durabilityOf, hasChargedWrites } from '../experiment/chargedWrites';
 import { IDEAL } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { isAtAny, nonDefaults } from './describe';
-import { SETTINGS } from './settings';
+import { SETTINGS, type SettingId } from './settings';
 
 /**
  * This file words what the first lines of every result name. The write time, PreVote and CheckQuorum are named even at
@@ -15,14 +16,22 @@ import { SETTINGS } from './settings';
 
 const FLUSHES = { fsync: 'with fsync', os: 'without fsync', memory: 'to memory' } as const;
 
-/** Returns `PreVote off` and `CheckQuorum on`, for example. @param omitted paths of the settings to leave out */
+/**
+ * Returns `PreVote off` and `CheckQuorum on`, for example, and then the stated traits.
+ *
+ * @param omitted paths of the settings to leave out
+ */
 export function switchesInWords(
-  cluster: Pick<ClusterSettings, 'preVote' | 'checkQuorum'>,
+  cluster: Pick<ClusterSettings, 'preVote' | 'checkQuorum'> & Traits,
   omitted: readonly string[] = [],
 ): string[] {
-  return (['preVote', 'checkQuorum'] as const)
-    .filter((id) => !isAtAny(SETTINGS[id].path, omitted))
-    .map((id) => `${SETTINGS[id].label} ${cluster[id] ? 'on' : 'off'}`);
+  const isShown = (id: SettingId): boolean => !isAtAny(SETTINGS[id].path, omitted);
+  return [
+    ...(['preVote', 'checkQuorum'] as const)
+      .filter(isShown)
+      .map((id) => `${SETTINGS[id].label} ${cluster[id] ? 'on' : 'off'}`),
+    ...TRAIT_KEYS.filter(isShown).flatMap((id) => traitsInWords({ [id]: cluster[id] })),
+  ];
 }
 
 /** Returns `loss 5.1%`, or nothing without loss. A ping file can set a loss that the user never typed. */

@@ -1,6 +1,7 @@
 import { plural, rangeInWords } from '../basics/format';
 import { MAX_NODES } from '../basics/ids';
 import { durabilitySchema, MAX_TIMEOUT_MS, usualHeartbeatMs, type CommonSettings } from '../cluster/settings';
+import { traitsInWords, transportSchema, UNSTATED } from '../cluster/traits';
 import { NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
 import {
@@ -91,6 +92,11 @@ const PLACES: ValueForm<Places> = {
   // Placements sort by the median delay of their slowest link.
   order: (places) => medianOf(slowestLink({ nodes: places.sites.length, latency: NO_DELAY, places })),
 };
+
+/** Returns the value form of a trait, which can also be unstated. */
+function orUnstated<T>(form: ValueForm<T>): ValueForm<{ readonly is: T | null }> {
+  return { ...orWord(UNSTATED, form), options: [UNSTATED, ...(form.options ?? [])] };
+}
 
 const onRealNodes = ({ engine }: ExperimentFrame): boolean => engine === 'processes';
 
@@ -259,6 +265,31 @@ export const CLUSTER_SETTINGS = {
     ...ON_OFF,
     of: ({ cluster }) => cluster.checkQuorum,
     apply: (checkQuorum, experiment) => inCluster(experiment, { checkQuorum }),
+  }),
+  transport: setting('transport', {
+    label: 'Transport',
+    about:
+      'How your implementation sends messages. With udp, a lost one is gone. With tcp, it is resent, and holds up those behind it. If unstated, the nodes run as with udp.',
+    path: 'cluster.transport',
+    phrase: ({ cluster: { transport } }) => traitsInWords({ transport })[0] ?? `transport ${UNSTATED}`,
+    flag: { group: 'Network', takes: '<kind>' },
+    given: true,
+    example: transportSchema.options.join(','),
+    ...orUnstated({ ...choices(transportSchema.options), inWords: (value) => value.toUpperCase() }),
+    of: ({ cluster }) => ({ is: cluster.transport ?? null }),
+    apply: ({ is }, experiment) => inCluster(experiment, { transport: is ?? undefined }),
+  }),
+  blockingWrites: setting('blockingWrites', {
+    label: 'Blocking writes',
+    about:
+      'A node sends nothing until its writes are durable, not even heartbeats, as if one loop did both. If unstated, heartbeats do not wait.',
+    path: 'cluster.blockingWrites',
+    inCsv: ({ cluster }) => cluster.blockingWrites ?? null,
+    flag: { group: 'Disk and timing', takes: 'switch' },
+    example: 'off,on',
+    ...orUnstated(ON_OFF),
+    of: ({ cluster }) => ({ is: cluster.blockingWrites ?? null }),
+    apply: ({ is }, experiment) => inCluster(experiment, { blockingWrites: is ?? undefined }),
   }),
   load: setting('load', {
     label: 'Client load',

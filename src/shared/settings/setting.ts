@@ -27,6 +27,8 @@ export const SETTING_IDS = [
   'loss',
   'preVote',
   'checkQuorum',
+  'transport',
+  'blockingWrites',
   'load',
   'arrivals',
   'clients',

@@ -1,5 +1,6 @@
 import { serverIds, type NodeId } from '../basics/ids';
 import { hasClients } from '../cluster/load';
+import { usesWriteRate } from '../cluster/settings';
 import { hasLatencyLink } from '../delays/places';
 import type { Experiment } from '../experiment/experiment';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
@@ -65,8 +66,8 @@ const RULES: readonly Rule[] = [
   ],
   [
     ['writeRate'],
-    ({ system, cluster }) => system === undefined && !cluster.checkQuorum,
-    (name) => `no leader waits for its followers’ writes. Add ${name('checkQuorum')}`,
+    ({ system, cluster }) => system === undefined && !usesWriteRate(cluster),
+    (name) => `no leader waits for a write. Add ${name('checkQuorum')} or ${name('blockingWrites')}`,
   ],
   [['stall'], ({ environment }) => environment.stallsPerDay === 0, (name) => `${name('stallsPerDay')} is 0`],
   [

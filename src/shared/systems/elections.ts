@@ -43,8 +43,14 @@ export interface ElectionRules {
   readonly leaderGrantsPreVotes?: boolean;
   /** True if the leader sends no heartbeats while it syncs its log, so that a slow sync acts as a pause. */
   readonly diskStallsLeader?: boolean;
+  /** True if, with `diskStallsLeader`, the leader also sends each entry only once it has written it. */
+  readonly writesBeforeSending?: boolean;
   /** True if messages travel over TCP: a lost message is retransmitted, and delays those behind it. */
   readonly retransmits?: boolean;
+  /** With `retransmits`, the client commands per second whose messages can be lost and hold up heartbeats too. */
+  readonly commandsPerSecond?: number;
+  /** With `retransmits`, the longest time between two messages on a link. Defaults to `heartbeatMs`. */
+  readonly nextMessageMs?: number;
   /** True if the leader announces each commit at once, which resets the followers' timers a second time per command. */
   readonly announcesCommits?: boolean;
   /** How long a leader serves reads locally after hearing from a majority. No other server may be elected meanwhile. */

@@ -7,6 +7,7 @@ import {
   type ClusterSettings,
   type CommonSettings,
 } from '../cluster/settings';
+import { withTraits } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { configuredTimeoutMs, waitQuantile, type ElectionRules } from './elections';
 import { ETCD_IN_LAB } from './etcd';
@@ -98,7 +99,7 @@ function withElections(
 ): ClusterSettings {
   const { fixed } = LAB_PROFILES[system];
   return {
-    ...settings,
+    ...withTraits(settings, {}),
     electionTimeoutMinMs: configuredTimeoutMs(elections),
     electionTimeoutMaxMs: waitQuantile(elections.follower, 1),
     heartbeatMs: elections.heartbeatMs,

@@ -1,6 +1,7 @@
-import { SYSTEMS } from '.';
+import { SYSTEMS, type SystemId } from '.';
 import type { Action } from '../cluster/action';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
+import { TRAIT_KEYS } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { medianOf } from '../delays/delayTail';
 import { slowestLink } from '../delays/places';
@@ -32,6 +33,7 @@ const OWN_NODES = {
     'wipe',
   ]),
 };
+const TRAIT_PATHS = TRAIT_KEYS.map((key) => `cluster.${key}`);
 const DISK_PATHS = ['environment.persist', 'conditions.slowDisks'];
 
 /** Maximum leader utilisation. Above it, a leader can hardly clear the backlog that builds up during an election. */
@@ -41,6 +43,11 @@ const unsupported = (system: MeasuredSystem): string =>
   `The lab does not support this for ${SYSTEMS[system].name}.`;
 const slowsDisk = (system: MeasuredSystem): boolean => LAB_PROFILES[system].logSuffix !== undefined;
 
+/** Returns why the transport and blocking writes cannot be stated for another system. */
+export function hasOwnTraits(system: SystemId): string {
+  return `${SYSTEMS[system].name} uses TCP, and has its own way of writing. This setting is for the built-in nodes, which stand for your own implementation.`;
+}
+
 /**
  * Returns why a system does not support a setting, or null if it does.
  *
@@ -48,6 +55,7 @@ const slowsDisk = (system: MeasuredSystem): boolean => LAB_PROFILES[system].logS
  */
 export function whyNotSetAt(path: string, system: MeasuredSystem | undefined): string | null {
   if (system === undefined) return null;
+  if (TRAIT_PATHS.includes(path)) return hasOwnTraits(system);
   if (OWN_NODES.paths.includes(path) || (DISK_PATHS.includes(path) && !slowsDisk(system))) {
     return unsupported(system);
   }

@@ -1,5 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
+import { TRAIT_KEYS, type Traits } from '../../shared/cluster/traits';
 import { SYSTEMS, type SystemId } from '../../shared/systems';
+import { hasOwnTraits } from '../../shared/systems/support';
 import { typedName } from '../commandLine/words';
 
 /** The keys of the on/off flags whose values a system's model determines. */
@@ -17,4 +19,13 @@ export function requireSwitch(system: SystemId, key: (typeof SWITCHES)[number], 
       ? `${flag}: ${name} has PreVote on by default. For a cluster without it, run raft-lab advise --for ${system} --present '${preVoteOff}'.`
       : `${flag}: ${feature} is always ${wanted ? 'off' : 'on'} in the model of ${name}. To see its effect on the built-in nodes, run raft-lab predict ${flag}.`,
   );
+}
+
+/** @throws LabError `bad-argument` if a flag states a trait, because a system has its own */
+export function refuseTraits(
+  system: SystemId,
+  flags: Readonly<Record<keyof Traits, string | undefined>>,
+): void {
+  const key = TRAIT_KEYS.find((trait) => flags[trait] !== undefined);
+  if (key !== undefined) throw new LabError('bad-argument', `${typedName(key)}: ${hasOwnTraits(system)}`);
 }

@@ -1,6 +1,7 @@
 import { DEFAULT_TIMEOUTS, type AdviceRequest } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
+import { usesWriteRate } from '../../shared/cluster/settings';
 import { RETRANSMISSION_IN_WORDS } from '../../shared/delays/retransmission';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
@@ -24,7 +25,9 @@ function inputsOf(request: AdviceRequest): readonly string[] {
   ];
 }
 
-const INDEPENDENT = 'Delays, losses and stalls are independent of each other: there are no bursts.';
+function linksInWords(retransmits = false): string {
+  return `Delays, losses and stalls are independent of each other: there are no bursts.${retransmits ? ` ${RETRANSMISSION_IN_WORDS}` : ''}`;
+}
 
 function failureInWords(noticesCrash = false, clientLoadPerSecond = 0): string {
   const commands =
@@ -52,20 +55,22 @@ export function systemAssumptions(
           `Followers pick their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} per day.`,
         ]
       : []),
-    `${INDEPENDENT}${retransmits ? ` ${RETRANSMISSION_IN_WORDS}` : ''}`,
+    linksInWords(retransmits),
     failureInWords(system.noticesCrash),
   ];
 }
 
 export function assumptionsOf(request: AdviceRequest): readonly string[] {
-  const { preVote, checkQuorum } = request.environment;
+  const { preVote, checkQuorum, transport, blockingWrites } = request.environment;
   const { current = DEFAULT_TIMEOUTS, evidence } = request;
   return [
     `Current range: ${rangeInWords(current)} (${sourceOf(evidence, 'range')}). Current heartbeat interval: ${current.heartbeatMs} ms (${sourceOf(evidence, 'heartbeat')}).`,
     ...inputsOf(request),
-    INDEPENDENT,
-    writeRateAssumption(request, describeAdvised(request).checkQuorum),
-    'A follower’s replies wait for its earlier writes, but heartbeats do not wait for the leader’s. If they do in your implementation, enter slow syncs as stalls.',
+    linksInWords(transport === 'tcp'),
+    writeRateAssumption(request, usesWriteRate(describeAdvised(request))),
+    blockingWrites
+      ? 'Every message waits for its sender’s earlier writes, heartbeats included.'
+      : `A follower’s replies wait for its earlier writes, but heartbeats do not wait for the leader’s.${blockingWrites === false ? '' : ' If they do in your implementation, state blocking writes.'}`,
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'
       : 'The leader is unprotected: a single follower that misses heartbeats for one timeout deposes it. Enabling both PreVote and CheckQuorum would prevent that.',

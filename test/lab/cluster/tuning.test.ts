@@ -108,6 +108,8 @@ const OTHER_VALUES: Required<Omit<Retune, 'nodes' | 'durability'>> = {
   reads: 0.1,
   leaseReads: true,
   keySkew: 1,
+  transport: 'udp',
+  blockingWrites: false,
 };
 
 it.each(Object.entries(OTHER_VALUES))('a retune of %s alone is a change', (name, value) => {

@@ -56,6 +56,8 @@ export const DRAWS = {
   load: ({ pick }) => pick(false, false, 1, 5, 10, 10, 50, 300),
   arrivals: ({ maybe, load }) => Boolean(load) && maybe(0.5) && 'poisson',
   leaseReads: ({ maybe }) => maybe(0.15),
+  transport: ({ pick }) => pick(false, false, 'udp', 'tcp'),
+  blockingWrites: ({ maybe }) => maybe(0.25),
 };
 
 /** Returns the flags of a realistic cluster. */

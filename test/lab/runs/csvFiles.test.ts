@@ -54,7 +54,7 @@ describe('trials.csv', () => {
         'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms,split_vote,raft_lab_version,sweep_id,' +
         'places,persist,writes_per_second,stall,stalls_per_day,node_timeouts,faults,down,initial_leader,' +
         'candidate_timeout,timer_noise,timer_quantum_ms,timer_phase,clock_drift_ppm,own_latency,reaction,' +
-        'loss_bursts,extra_entries,synchronised_heartbeat,crash_offset,observe_ms,stretch\r\n',
+        'loss_bursts,extra_entries,synchronised_heartbeat,crash_offset,observe_ms,stretch,transport,blocking_writes\r\n',
     );
   });
 

@@ -43,8 +43,8 @@ const rowsOf = async (file) => parse<Record<string, string>>(await text(file.ope
 const noReport = () => Promise.reject(new Error('A CSV needs no report.'));
 
 it.each([
-  ['trials', 92],
-  ['compact', 30],
+  ['trials', 94],
+  ['compact', 32],
 ] as const)(
   'the %s CSV of several runs has the trials that their pooled rate counts',
   async (kind, columns) => {
@@ -59,7 +59,7 @@ it.each([
   },
 );
 
-it.each([25, 26])(
+it.each([27, 28])(
   'a file without its last %i columns gains split_vote when it is exported',
   async (missing) => {
     const { folder, runsFolder, runId } = await stored(1, 30);

@@ -13,6 +13,9 @@ import { electionRules } from '../../../src/lab/predict/electionRules';
 
 const delay = (text) => parseDistribution(String(text));
 const GUARDED = { preVote: true, checkQuorum: true };
+const TCP = { transport: 'tcp' };
+const BLOCKING = { blockingWrites: true, persist: delay('lognormal:12:0.8') };
+const JITTERY = delay('lognormal:20:0.5');
 const LONG_TAIL = {
   electionTimeoutMinMs: 400,
   electionTimeoutMaxMs: 800,
@@ -42,6 +45,16 @@ describe('the failover model is within 5% of the Raft core at p50 and p99', () =
     ['in New York, New York and London', 15_000, { nodes: 3, places: parsePlaces('ny+ny+london@30') }],
     ['with client load', 4000, { clientLoadPerSecond: 20 }],
     ['with client load and loss', 8000, { nodes: 3, clientLoadPerSecond: 20, loss: 0.05 }],
+    ['over TCP with loss', 15_000, { ...TCP, loss: 0.05 }],
+    ['over TCP with loss among three nodes', 30_000, { ...TCP, nodes: 3, latency: delay(0.5), loss: 0.1 }],
+    ['over TCP with loss, PreVote and CheckQuorum', 15_000, { ...TCP, ...GUARDED, nodes: 3, loss: 0.03 }],
+    ['over TCP with jitter and PreVote', 15_000, { ...TCP, nodes: 3, preVote: true, latency: JITTERY }],
+    ['over TCP with a long tail of delays', 10_000, { ...TCP, latency: delay('10+5%:exponential:100') }],
+    ['over TCP with client load and loss', 8000, { ...TCP, nodes: 3, clientLoadPerSecond: 20, loss: 0.05 }],
+    ['with blocking writes', 10_000, { ...BLOCKING, persist: delay('lognormal:20:1') }],
+    ['with slow blocking writes', 10_000, { ...BLOCKING, ...GUARDED, nodes: 3, persist: delay(50) }],
+    ['with blocking writes under load', 6000, { ...BLOCKING, nodes: 3, clientLoadPerSecond: 20 }],
+    ['with both traits', 15_000, { ...TCP, ...BLOCKING, nodes: 3, loss: 0.02 }],
   ])('%s', (_, elections, changes) => {
     const cluster = clusterWith(changes);
     const experiment = crashExperiment(cluster, { trials: elections, seed: 3 });
@@ -60,6 +73,17 @@ describe('the failover model is within 5% of the Raft core at p50 and p99', () =
       expect(Math.abs(model.summary[rate].value! - value!), rate).toBeLessThan(high - low);
     }
   });
+});
+
+it('the model ends if every write would depose the leader before its crash', () => {
+  const timing = { electionTimeoutMinMs: 10, electionTimeoutMaxMs: 20, heartbeatMs: 5, latency: delay(1) };
+  const cluster = clusterWith({
+    ...timing,
+    blockingWrites: true,
+    persist: delay(5000),
+    clientLoadPerSecond: 200,
+  });
+  expect(predictedCrashes(cluster, { elections: 20, seed: 1 }).summary.capped).toBe(20);
 });
 
 it('a prediction comes from the Raft core where lost commands decide the election', () => {

@@ -88,6 +88,8 @@ const CASES = {
   valueSize: { value: '200', beside: { load: '50' }, effect: 'none' },
   reads: { value: '50%', beside: { load: '50' }, effect: 'none' },
   leaseReads: { value: 'on', beside: { loss: '10%', preVote: 'on' } },
+  transport: { value: 'tcp', beside: { loss: '2%' } },
+  blockingWrites: { value: 'on', beside: { persist: 'lognormal:12:0.8' } },
   keySkew: { value: '0.5', beside: { load: '50' }, effect: 'none' },
   durability: { value: 'memory', beside: { persist: undefined } },
   crash: { value: 'pause', effect: 'none' },

@@ -19,6 +19,8 @@ const TRIED = {
   electionTimeout: ['200-400'],
   heartbeat: ['20'],
   jitter: ['5'],
+  transport: ['tcp', '--loss 5%'],
+  blockingWrites: ['', '--persist 10'],
   keySkew: ['0.5', '--load 50'],
   kind: ['cold-start'],
   latency: ['9'],

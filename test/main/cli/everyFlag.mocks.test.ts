@@ -77,6 +77,8 @@ const VALUES = {
   jitter: '1',
   json: null,
   keySkew: '0.5',
+  transport: 'tcp',
+  blockingWrites: null,
   kind: 'steady',
   latency: '7',
   leader: 'A',

@@ -111,7 +111,7 @@ describe('the flags in help', () => {
 
   it('are grouped by subject where there are many, as in the man page', async () => {
     const sections = sectionsIn(await helpOf('measure'));
-    expect(sections['Network flags']).toEqual(['--latency', '--places', '--loss', '--jitter']);
+    expect(sections['Network flags']).toEqual(['--latency', '--places', '--loss', '--transport', '--jitter']);
     expect(sections['Output flags']).toEqual(['--fail-if', '--strict', '--out', '--json']);
     expect(Object.entries(sections).at(-1)).toEqual(['Other flags', ['--help']]);
     expect((await raftLab('manual')).out).toContain('.PP\nNetwork flags:\n.TP\n.B \\-\\-latency');

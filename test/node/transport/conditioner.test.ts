@@ -53,15 +53,15 @@ describe('one datagram on a link', () => {
 
 describe('the links of a node', () => {
   it('deliver immediately until rules are set', () => {
-    expect(new LinkConditioner(neverDrawn).delaysTo(2, 0)).toEqual([0]);
+    expect(new LinkConditioner(neverDrawn).delaysOf({ type: 'AppendEntries', to: 2 }, 0)).toEqual([0]);
   });
 
   it('take new rules at the given time, neither before nor after', () => {
     const links = new LinkConditioner(neverDrawn);
     links.schedule([{ ...clear, to: 2, cut: true }], 100);
-    expect(links.delaysTo(2, 99.999)).toEqual([0]);
-    expect(links.delaysTo(2, 100)).toEqual([]);
-    expect(links.delaysTo(3, 100)).toEqual([0]);
+    expect(links.delaysOf({ type: 'AppendEntries', to: 2 }, 99.999)).toEqual([0]);
+    expect(links.delaysOf({ type: 'AppendEntries', to: 2 }, 100)).toEqual([]);
+    expect(links.delaysOf({ type: 'AppendEntries', to: 3 }, 100)).toEqual([0]);
   });
 
   it('apply rules in order of their times, not of arrival; for equal times the last wins', () => {
@@ -71,7 +71,9 @@ describe('the links of a node', () => {
     links.schedule(delayed(10), 100);
     links.schedule(delayed(19), 100);
     links.schedule(delayed(20), 200);
-    expect([100, 199, 200, 250, 300].map((at) => links.delaysTo(2, at)[0])).toEqual([19, 19, 20, 20, 30]);
+    expect(
+      [100, 199, 200, 250, 300].map((at) => links.delaysOf({ type: 'AppendEntries', to: 2 }, at)[0]),
+    ).toEqual([19, 19, 20, 20, 30]);
   });
 
   it('apply rules that arrive in time order, each at its own time', () => {
@@ -79,14 +81,16 @@ describe('the links of a node', () => {
     for (const ms of [10, 20, 30]) {
       links.schedule([{ ...clear, to: 2, delay: { kind: 'fixed', ms } }], 10 * ms);
     }
-    expect([99, 100, 200, 300].map((at) => links.delaysTo(2, at)[0])).toEqual([0, 10, 20, 30]);
+    expect([99, 100, 200, 300].map((at) => links.delaysOf({ type: 'AppendEntries', to: 2 }, at)[0])).toEqual([
+      0, 10, 20, 30,
+    ]);
   });
 
   it('keep the rule of a link that new rules do not name', () => {
     const links = new LinkConditioner(neverDrawn);
     links.schedule([{ ...clear, to: 2, cut: true }], 0);
     links.schedule([{ ...clear, to: 3, cut: true }], 1);
-    expect(links.delaysTo(2, 2)).toEqual([]);
+    expect(links.delaysOf({ type: 'AppendEntries', to: 2 }, 2)).toEqual([]);
   });
 
   it('lose datagrams in bursts, which continue when other conditions of the link change', () => {
@@ -95,13 +99,15 @@ describe('the links of a node', () => {
     const fates = Array.from({ length: 100_000 }, (_, ms) => {
       // A new rule, as when some other link is cut or mended.
       links.schedule([{ ...clear, to: 2, lossBursts: { ...lossBursts } }], ms);
-      return links.delaysTo(2, ms).length === 0;
+      return links.delaysOf({ type: 'AppendEntries', to: 2 }, ms).length === 0;
     });
     const begins = fates.filter((lost, i) => lost && fates[i - 1] === false).length;
     expect(fates.filter((lost) => lost).length / fates.length).toBeCloseTo(0.25, 1);
     expect(fates.length / begins).toBeGreaterThan(340);
     expect(fates.length / begins).toBeLessThan(460);
     links.schedule([{ ...clear, to: 2 }], 100_000);
-    expect(Array.from({ length: 5000 }, (_, ms) => links.delaysTo(2, 100_000 + ms))).not.toContainEqual([]);
+    expect(
+      Array.from({ length: 5000 }, (_, ms) => links.delaysOf({ type: 'AppendEntries', to: 2 }, 100_000 + ms)),
+    ).not.toContainEqual([]);
   });
 });

@@ -61,6 +61,8 @@ const TEXTS: Readonly<Record<SettingId, fc.Arbitrary<string>>> = {
   valueSize: fc.integer({ min: 0, max: 8000 }).map(String),
   reads: fc.integer({ min: 0, max: 100 }).map((n) => `${n}%`),
   leaseReads: onOff,
+  transport: fc.constantFrom('unstated', 'udp', 'tcp'),
+  blockingWrites: fc.oneof(fc.constant('unstated'), onOff),
   keySkew: fc.integer({ min: 0, max: 50 }).map((n) => String(n / 10)),
   durability: fc.constantFrom('fsync', 'os', 'memory'),
   crash: fc.constantFrom('kill', 'pause'),

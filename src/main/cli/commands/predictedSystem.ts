@@ -17,6 +17,7 @@ import {
 } from '../../../terminal/flags/memberTimeouts';
 import { modelledCluster } from '../../../terminal/flags/modelledSystem';
 import { NODE_TIMEOUT_FLAG } from '../../../terminal/flags/nodeTimeout';
+import { refuseTraits } from '../../../terminal/flags/systemSwitches';
 
 /** This file reads the cluster of `predict --system`, and refuses what a system's model does not take. */
 
@@ -35,6 +36,7 @@ export function systemCluster(
   flags: Values<typeof CLUSTER_FLAGS>,
   texts: Texts,
 ): SystemCluster {
+  refuseTraits(id, flags);
   const cluster = equalMembers(id, { ...flags, nodeTimeout: undefined }, texts);
   const own = memberTimeouts(texts.get('nodeTimeout') ?? [], cluster.settings.nodes);
   const refusal = (problem: string): LabError =>

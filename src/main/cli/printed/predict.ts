@@ -4,6 +4,7 @@ import { decimal, rateCell } from '../../../shared/blocks/cells';
 import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
+import { RETRANSMISSION_IN_WORDS } from '../../../shared/delays/retransmission';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import type { Improvement, Recommendation } from '../../../shared/predict/advice';
 import type { EveryField } from '../../../shared/predict/description';
@@ -118,14 +119,17 @@ function basisOf(
   const { cluster } = asked;
   const { perDay, duration: length } = cluster.stalls;
   const stalls = `${threeDigits(perDay)} stalls per day per node, ${cluster.assumed.stalls ? `averaging ${ASSUMED_STALLS.duration.meanMs} ms (--stall)` : `of ${delayInWords(length)}`}`;
-  const writes = cluster.checkQuorum
-    ? [
-        `Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(cluster)}, set by --write-rate, a metrics page or --load.`,
-      ]
-    : [];
+  const waiting = cluster.blockingWrites
+    ? 'Heartbeats wait for the leader’s writes'
+    : cluster.checkQuorum && 'Replies to heartbeats wait for the follower’s writes';
+  const writes =
+    waiting === false
+      ? []
+      : [`${waiting}: ${writeRateInWords(cluster)}, set by --write-rate, a metrics page or --load.`];
   return [
     `The leader survives a pause of ${duration(recommended.outlook.survivesPauseMs)} ${NO_LOST_HEARTBEAT}. Spurious elections assume ${stalls}.`,
     ...writes,
+    ...(cluster.transport === 'tcp' && cluster.loss > 0 ? [RETRANSMISSION_IN_WORDS] : []),
     ...(simulated === null
       ? assumptions.slice(-1)
       : [sampleInWords(simulated, asked), ...ideals(asked.settings)]),

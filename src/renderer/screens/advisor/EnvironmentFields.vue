@@ -16,6 +16,7 @@ import NumberField from '../../widgets/ui/NumberField.vue';
 import PlacesButton from '../../widgets/ui/PlacesButton.vue';
 import { WRITE_LIMITS } from '../../widgets/ui/settingField';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
+import TraitFields from '../../widgets/ui/TraitFields.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import {
   ENVIRONMENTS,
@@ -143,7 +144,7 @@ const unusedTails = computed(() =>
     :tip="
       hasSystem
         ? 'Copies the node count, latency, sites, loss, disk and stalls that are set on Live.'
-        : 'Copies the settings on Live: nodes, timeouts, latency, sites, loss, disk, stalls, load, PreVote and CheckQuorum.'
+        : 'Copies the settings on Live: nodes, timeouts, latency, sites, loss, disk, stalls, load, transport, blocking writes, PreVote and CheckQuorum.'
     "
     @click="advisor.copyLive()"
   >
@@ -266,6 +267,9 @@ const unusedTails = computed(() =>
       tip="Number of voting servers."
     />
   </div>
+  <div v-if="!hasSystem" class="traits">
+    <TraitFields :traits="form" @change="form = { ...form, ...$event }" />
+  </div>
   <div v-if="!hasSystem" class="switches">
     <SwitchRow
       v-model="preVote"
@@ -283,6 +287,13 @@ const unusedTails = computed(() =>
 <style scoped>
 .remark {
   line-height: 1.4;
+}
+
+.traits {
+  display: grid;
+  grid-template-columns: minmax(max-content, 1fr) minmax(0, 170px);
+  align-items: center;
+  gap: 6px;
 }
 
 .pairs {

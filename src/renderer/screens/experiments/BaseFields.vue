@@ -17,6 +17,7 @@ import NumberField from '../../widgets/ui/NumberField.vue';
 import { settingField, settingNumberField } from '../../widgets/ui/settingField';
 import SitesField from '../../widgets/ui/SitesField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
+import TraitFields from '../../widgets/ui/TraitFields.vue';
 import { withRange } from '../../state/cluster/draft';
 import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { supports } from '../../state/experiments/systemSupport';
@@ -149,6 +150,7 @@ function editLinks(change: Partial<LinkedServers>): void {
       :empty="drawsSeed === true"
       @enter="emit('seed', $event)"
     />
+    <TraitFields :traits="cluster" :without="hidden" @change="emit('cluster', $event)" />
     <div v-if="!hidden.has('preVote')" class="full-row">
       <SwitchRow
         :model-value="cluster.preVote"

@@ -1,5 +1,6 @@
 import { same } from '../../../shared/basics/same';
 import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
+import { statedTraits, type Traits } from '../../../shared/cluster/traits';
 import { DEFAULT_TIMEOUTS, type AdviceEnvironment, type Timeouts } from '../../../shared/predict/advice';
 import { resolveInputs } from '../../../shared/predict/adviceInputs';
 import { withSiteLinks, withSiteSources } from '../../../shared/predict/adviceLinks';
@@ -18,7 +19,7 @@ import { delayWithTail, medianOf, shownP99Ms } from '../../../shared/delays/dela
 import { scaledDelay } from '../../../shared/delays/scaledDelay';
 
 /** The Advisor form's description of a deployment, in the figures that operators have on their dashboards. */
-export interface EnvironmentForm {
+export interface EnvironmentForm extends Readonly<Traits> {
   readonly nodes: number;
   /** The site of each node, or null if all links have the same latency. */
   readonly places: Places | null;
@@ -152,6 +153,7 @@ export function inputsOf(
         ...conditions,
         preVote,
         checkQuorum,
+        ...statedTraits(form),
         ...(form.leasesOnly && { leasesOnly: form.leasesOnly }),
         ...(clientLoadPerSecond > 0 && { clientLoadPerSecond }),
       },

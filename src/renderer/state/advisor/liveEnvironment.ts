@@ -1,6 +1,7 @@
 import { same } from '../../../shared/basics/same';
 import { ASSUMED_STALLS, type MachineSettings, type Stalls } from '../../../shared/cluster/machineSettings';
 import { FIRST_SETTINGS } from '../../../shared/cluster/settings';
+import { withTraits } from '../../../shared/cluster/traits';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
 import { TIMING_INPUTS } from '../../../shared/predict/evidence';
@@ -81,7 +82,7 @@ export function withLiveSettings(form: EnvironmentForm, live: WantedCluster): En
   const { persist, preVote, checkQuorum, leasesOnly, clientLoadPerSecond, writesPerSecond } = environment;
   const networked = withEntered(withFile(withLiveNetwork(form, live), 'write', null), ...TIMING_INPUTS);
   const unstated = {
-    ...withoutEntered(networked, 'persist', 'writeRate'),
+    ...withTraits(withoutEntered(networked, 'persist', 'writeRate'), environment),
     ...writeFields(persist),
     preVote,
     checkQuorum,

@@ -3,6 +3,7 @@ import { hasClients } from '../../../shared/cluster/load';
 import { ASSUMED_STALLS, machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings, Timing } from '../../../shared/cluster/settings';
+import { statedTraits, TRAIT_KEYS, traitsInWords, withTraits } from '../../../shared/cluster/traits';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import { predictedWrite } from '../../../shared/experiment/chargedWrites';
@@ -29,7 +30,7 @@ export function withAdvised(live: ClusterSettings, timing: Timing, request: Advi
   const isLiveLoad = asSimulated(live).clientLoadPerSecond === clientLoadPerSecond;
   const hasOnlyLeases = request.system === undefined && leasesOnly === true;
   const unstated: ClusterSettings = {
-    ...withNodeTimeouts(live, []),
+    ...withTraits(withNodeTimeouts(live, []), request.environment),
     ...timing,
     nodes,
     latency,
@@ -62,6 +63,9 @@ export function triedRemarks(
 ): string[] {
   const { goal, statedGoals = [], pauseMs = 0 } = request;
   const assumedDisk = isDiskAssumed(request) && after.persist ? delayInShort(after.persist) : null;
+  const dropped = TRAIT_KEYS.filter((key) => !(key in statedTraits(after))).flatMap((key) =>
+    traitsInWords({ [key]: before[key] }),
+  );
   const hasOtherGoals =
     statedGoals.some((name) => name !== 'splitVotes' || goal.splitVotes !== target) ||
     goal.spuriousPerDay !== DEFAULT_GOAL.spuriousPerDay ||
@@ -72,6 +76,7 @@ export function triedRemarks(
     hasNodeTimeouts(before) && 'The ranges per node are removed, because the advice is for one range.',
     hasClients(before) && !hasClients(after) && 'The client load is off, as in the advice.',
     before.leaseReads === true && after.leaseReads !== true && 'Lease reads are off, as in the advice.',
+    dropped.length > 0 && `Live’s statement of ${dropped.join(' and ')} is removed, as the advice has none.`,
     hasOtherGoals && 'Live’s verdict does not apply the Advisor’s goals.',
   ].filter((remark) => remark !== false);
 }

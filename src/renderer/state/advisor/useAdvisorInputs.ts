@@ -1,4 +1,5 @@
 import { computed, ref, shallowRef } from 'vue';
+import { withTraits } from '../../../shared/cluster/traits';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import {
   DEFAULT_GOAL,
@@ -166,7 +167,7 @@ export function useAdvisorInputs() {
     const observation = perDay === null ? undefined : { perDay, ...(forMs !== null && { forMs }) };
     return {
       ...common,
-      ...inputsOf({ ...form.value, clientLoadPerSecond: 0 }, observation),
+      ...inputsOf({ ...withTraits(form.value, {}), clientLoadPerSecond: 0 }, observation),
       system: id,
       ...(pauseMs !== null && { pauseMs }),
       ...(present.trim() !== '' && { present }),

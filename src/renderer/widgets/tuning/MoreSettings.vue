@@ -11,6 +11,7 @@ import {
   type ClusterSettings,
   type Durability,
 } from '../../../shared/cluster/settings';
+import { traitsInWords } from '../../../shared/cluster/traits';
 import { describeLive } from '../../../shared/predict/description';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotSet } from '../../../shared/systems/support';
@@ -23,6 +24,7 @@ import NumberField from '../ui/NumberField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 import { numberLimits, settingNumberField } from '../ui/settingField';
 import SystemField from '../ui/SystemField.vue';
+import TraitFields from '../ui/TraitFields.vue';
 import UiTip from '../ui/UiTip.vue';
 import LoadDetails from './LoadDetails.vue';
 import StallFields from './StallFields.vue';
@@ -67,7 +69,12 @@ const isMarked = computed(() => {
   const { entered } = tuning;
   const hasOtherLoad = tuning.system === undefined && !isSameLoad(entered, FIRST_SETTINGS);
   const isStated = Boolean(entered.stalls) || writeRate.value !== null || entered.loss > 0;
-  return isStated || hasOtherLoad || entered.durability !== FIRST_SETTINGS.durability;
+  return (
+    isStated ||
+    traitsInWords(entered).length > 0 ||
+    hasOtherLoad ||
+    entered.durability !== FIRST_SETTINGS.durability
+  );
 });
 
 /** A click outside removes the fields before it moves the focus, which would discard a typed value. */
@@ -100,6 +107,11 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
             v-bind="settingNumberField('loss')"
             @enter="pingLoss.state('live', $event)"
           />
+          <TraitFields
+            :traits="tuning.entered"
+            :blocked="fixed('transport')"
+            @change="tuning.change($event)"
+          />
           <NumberField
             v-model="load"
             v-bind="numberLimits('load')"
@@ -120,7 +132,7 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
             :min="0"
             :max="MAX_WRITES_PER_SECOND"
             :step="10"
-            tip="Log syncs per second on each of your servers. With CheckQuorum, more writes to a slow disk depose the leader more often. The rate changes only the advice, and follows the load while the field is empty."
+            tip="Log syncs per second on each of your servers. With CheckQuorum or blocking writes, more writes to a slow disk depose the leader more often. The rate changes only the advice, and follows the load while the field is empty."
             @enter="tuning.change({ writesPerSecond: $event })"
           />
           <StallFields />

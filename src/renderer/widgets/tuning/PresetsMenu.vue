@@ -11,6 +11,7 @@ import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 import SavePresetDialog from './SavePresetDialog.vue';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
+import { traitsInWords } from '../../../shared/cluster/traits';
 import { medianOf } from '../../../shared/delays/delayTail';
 import { delayInWords, delayInShort } from '../../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../../shared/systems/presets';
@@ -39,13 +40,14 @@ const applySaved = ({ name, cluster }: SavedPreset) =>
 const holds = (preset: Preset): boolean =>
   retuneBetween(tuning.settings, { ...tuning.settings, ...preset.change }) === null;
 
-/** Describes the current latency, sites, disk, loss and load that applying a preset leaves unchanged, if they are set. */
+/** Describes the current latency, sites, disk, traits, loss and load that applying a preset leaves unchanged, if they are set. */
 function leftBy({ change }: Preset): readonly string[] {
   const { latency, places, persist, loss } = tuning.settings;
   return [
     ...(change.latency === undefined && medianOf(latency) > 0 ? [`latency ${delayInWords(latency)}`] : []),
     ...(places ? ['sites'] : []),
     ...(persist ? [`disk write ${delayInShort(persist)}`] : []),
+    ...traitsInWords(tuning.settings),
     ...(hasNodeTimeouts(tuning.settings) ? ['ranges per node'] : []),
     ...(change.loss === undefined && loss > 0 ? [`loss ${percent(loss)}`] : []),
     ...(hasClients(tuning.settings) ? [`load ${loadInWords(tuning.settings)}`] : []),

@@ -70,7 +70,7 @@ export function assumedInWords(measured: Pool | null, setup: Setup, withSwitches
   const switches =
     preVote === checkQuorum
       ? [`PreVote and CheckQuorum ${preVote ? 'on' : 'off'}`]
-      : switchesInWords(experiment.cluster);
+      : switchesInWords({ preVote, checkQuorum });
   return [
     ...anyLossInWords(experiment.cluster),
     ...assumptionsInWords(plain, omitted, measured?.summary, write),

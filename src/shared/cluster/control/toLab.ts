@@ -72,6 +72,8 @@ export const messageTraceSchema = z.object({
   term: z.int(),
   /** Delay added by the emulated link, or null if the link dropped the datagram (cut or loss). */
   delayMs: z.number().nullable(),
+  /** Set if the delay includes a retransmission, of this message or of one ahead of it. */
+  isHeldUp: z.literal(true).optional(),
 });
 export type MessageTrace = z.infer<typeof messageTraceSchema>;
 

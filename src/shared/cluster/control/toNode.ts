@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { distributionSchema } from '../../delays/distribution';
+import { retransmissionSchema } from '../../delays/retransmission';
 import { nodeIdSchema } from '../../basics/ids';
 import { lossBurstsSchema } from '../lossBursts';
 import { durabilitySchema, timingSchema } from '../settings';
@@ -29,6 +30,8 @@ export const linkRuleSchema = z.object({
   delay: distributionSchema,
   /** Probability that a datagram is sent twice. */
   duplicate: z.number().check(z.minimum(0), z.maximum(1)),
+  /** Set if the link behaves like a TCP connection: it delivers in order, and resends what `loss` and bursts lose. */
+  tcp: z.optional(retransmissionSchema),
 });
 export type LinkRule = z.infer<typeof linkRuleSchema>;
 
@@ -61,6 +64,7 @@ export const nodeConfigSchema = z.object({
   walPath: z.nullable(z.string()),
   /** Minimum duration of a durable write. */
   persist: distributionSchema,
+  blockingWrites: z.optional(z.boolean()),
   links: z.array(linkRuleSchema),
   /** One in this many messages is traced; 0 traces none. */
   traceEvery: z.int().check(z.minimum(0)),
@@ -97,6 +101,7 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('retune'), applyAtMs: z.number(), timing: timingSchema }),
   /** Sets the minimum duration of the node's durable writes. With `hastens`, it also limits the writes in progress. */
   z.object({ type: z.literal('persist'), delay: distributionSchema, hastens: z.optional(z.boolean()) }),
+  z.object({ type: z.literal('blockingWrites'), isOn: z.boolean() }),
   z.object({ type: z.literal('links'), applyAtMs: z.number(), links: z.array(linkRuleSchema) }),
   z.object({ type: z.literal('campaign') }),
   /** Makes the leader send a heartbeat to all followers at `atMs` (cluster ms), or immediately if omitted. */

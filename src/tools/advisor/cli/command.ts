@@ -18,6 +18,7 @@ import {
 import { ASSUMED_CONDITIONS, checkMeasuredLoss, resolveInputs } from '../../../shared/predict/adviceInputs';
 import { withSiteLinks } from '../../../shared/predict/adviceLinks';
 import { MAX_ELECTIONS_PER_DAY, TIMING_INPUTS, type Observation } from '../../../shared/predict/evidence';
+import { withTraits } from '../../../shared/cluster/traits';
 import { formatDistribution } from '../../../shared/delays/distribution';
 import { worstOf } from '../../../shared/delays/linkFiles';
 import { parsePlaces } from '../../../shared/delays/placesText';
@@ -45,7 +46,7 @@ import { configurationIn } from './configurationFlag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { clusterOf, seed } from '../../../terminal/flags/experiment';
-import { requireSwitch, SWITCHES } from '../../../terminal/flags/systemSwitches';
+import { refuseTraits, requireSwitch, SWITCHES } from '../../../terminal/flags/systemSwitches';
 import { typedName } from '../../../terminal/commandLine/words';
 import { json } from '../../../terminal/flags/output';
 import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
@@ -144,6 +145,8 @@ const FLAGS = {
     preVote: onOff('Disable PreVote', true),
     checkQuorum: onOff('Disable CheckQuorum', true),
   }),
+  transport: CLUSTER_FLAGS.transport,
+  blockingWrites: CLUSTER_FLAGS.blockingWrites,
   seed: withDefault(seed, 1),
   json,
 };
@@ -183,13 +186,14 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
       `${typedName(key)} needs --for with the name of your system. For your own implementation, ${instead}.`,
     );
   }
-  const { electionTimeout, heartbeat } = flags;
+  const { electionTimeout, heartbeat, transport, blockingWrites } = flags;
   const current =
     (electionTimeout ?? heartbeat) === undefined
       ? undefined
       : timeoutsOf(clusterOf({ electionTimeout, heartbeat }));
   const request = requestOf(flags, { ...ASSUMED_CONDITIONS, persist: ASSUMED_WRITE });
-  const advice = computeAdvice({ ...request, current });
+  const environment = withTraits(request.environment, clusterOf({ transport, blockingWrites }));
+  const advice = computeAdvice({ ...request, environment, current });
   const ofSystems = requestOf(flags);
   const systems = flags.json
     ? systemIdSchema.options.map((system) => systemAdvice({ ...ofSystems, system }))
@@ -210,6 +214,7 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
       `--election-timeout and --heartbeat do not apply with --for: ${instead}.`,
     );
   }
+  refuseTraits(system, flags);
   for (const key of SWITCHES) if (!flags[key]) requireSwitch(system, key, false);
   const present = flags.present === undefined ? undefined : presentOf(flags.present);
   const request = {

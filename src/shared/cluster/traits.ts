@@ -1,0 +1,53 @@
+import * as z from 'zod/mini';
+
+/**
+ * This file defines the two traits in which most Raft implementations differ from the built-in nodes. A trait that is
+ * omitted or null is unstated. The nodes then run as they do with `udp` and without blocking writes.
+ */
+
+export const transportSchema = z.enum(['udp', 'tcp']);
+export type Transport = z.infer<typeof transportSchema>;
+
+export const traitsShape = {
+  /** With `tcp`, each link delivers in order, and resends a lost message. The nodes still use their UDP sockets. */
+  transport: z.optional(z.nullable(transportSchema)),
+  /** Whether every message of a node waits until its earlier writes are durable, heartbeats included. */
+  blockingWrites: z.optional(z.nullable(z.boolean())),
+};
+export type Traits = z.output<z.ZodMiniObject<typeof traitsShape>>;
+
+/** The word for a trait that is not stated, in flags, sweeps and forms. */
+export const UNSTATED = 'unstated';
+
+export const TRAIT_KEYS = ['transport', 'blockingWrites'] as const satisfies (keyof Traits)[];
+
+/** Extracts the traits that are stated. */
+export function statedTraits({ transport = null, blockingWrites = null }: Traits): Traits {
+  return { ...(transport !== null && { transport }), ...(blockingWrites !== null && { blockingWrites }) };
+}
+
+/** Extracts the traits that change how the nodes run. */
+export function activeTraits({ transport, blockingWrites }: Traits): Traits {
+  return { ...(transport === 'tcp' && { transport }), ...(blockingWrites === true && { blockingWrites }) };
+}
+
+/** Returns both traits, with null for an unstated one, so that a change of settings also removes a statement. */
+export function traitsOf({ transport = null, blockingWrites = null }: Traits): Required<Traits> {
+  return { transport, blockingWrites };
+}
+
+/** Gives settings the stated traits of `traits` in place of their own. */
+export function withTraits<T extends Traits>(settings: T, traits: Traits): T {
+  const replaced = { ...settings };
+  delete replaced.transport;
+  delete replaced.blockingWrites;
+  return { ...replaced, ...statedTraits(traits) };
+}
+
+/** Returns a phrase for each stated trait, such as `TCP` and `no blocking writes`. */
+export function traitsInWords({ transport = null, blockingWrites = null }: Traits): string[] {
+  return [
+    ...(transport === null ? [] : [transport.toUpperCase()]),
+    ...(blockingWrites === null ? [] : [`${blockingWrites ? '' : 'no '}blocking writes`]),
+  ];
+}
