@@ -17,11 +17,15 @@ const UNSTRETCHED = '529a648e';
 /** The last commit whose fast mode flushed by default. */
 const FLUSHING = '807a6001';
 
+/** Version 0.9.0, the last without a transport and blocking writes. */
+const WITHOUT_TRAITS = '9c2cbc8b';
+
 const LAN = '--latency 0.3';
 const WAN = '--latency 15';
 const REGIONS = '--latency 0.5 --places us-east+us-east+london+london+india';
 const USUAL_MS = 30_000;
 const MOST_MB = 1000;
+const TRAIT_ROUNDS = 4;
 
 const SLOW_FLUSH = {
   FLUSH_MS: '20',
@@ -75,6 +79,29 @@ export function fast(): Promise<Figure[]> {
       told(`${three}: simulated`, inWords(model)),
       ...biasOf(three, real.splitVoteRate.value, real.downtimeMs.p50, model, { points: 0.3, percent: 1 }),
     ];
+  });
+}
+
+/** `measure --fast` with unstated traits, in turn with version 0.9.0. The traits must cost nothing until they are stated. */
+export function fastTraits(): Promise<Figure[]> {
+  return besideRelease(WITHOUT_TRAITS, async (released, runs) => {
+    const trialsOf = async (root: string, flags: string): Promise<number> =>
+      (await measureCommand(root, `--fast --trials 1000000 ${flags}`, runs, { stopAfterMs: USUAL_MS / 2 }))
+        .trials;
+    const figures: Figure[] = [];
+    for (const flags of [WAN, `--nodes 3 ${LAN}`]) {
+      let [ours, theirs] = [0, 0];
+      for (let round = 0; round < TRAIT_ROUNDS; round++) {
+        theirs += await trialsOf(released, flags);
+        ours += await trialsOf(ROOT, flags);
+      }
+      const stated = await trialsOf(ROOT, `${flags} --transport tcp --blocking-writes`);
+      figures.push(
+        atLeast(`${flags}: trials ÷ 0.9.0`, ours / theirs, 0.95, '×'),
+        told(`${flags}: with both traits ÷ without`, `${((TRAIT_ROUNDS * stated) / ours).toFixed(2)} ×`),
+      );
+    }
+    return figures;
   });
 }
 

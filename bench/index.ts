@@ -6,7 +6,7 @@ import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
 import { exportTable } from './exportTable';
 import { manyRuns } from './manyRuns';
-import { fast, fastWindow } from './fast';
+import { fast, fastTraits, fastWindow } from './fast';
 import { fastBias } from './fastBias';
 import { fastAgainstKill } from './fastAgainstKill';
 import { table, type Figure } from './figure';
@@ -42,6 +42,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   trials,
   fast,
   'fast-window': fastWindow,
+  'fast-traits': fastTraits,
   desktop,
   storm,
   'long-storm': longStorm,

@@ -35,6 +35,8 @@ const CLUSTERS = Object.entries({
   'a disk from fio': live({ persist: { kind: 'histogram', buckets: [{ fromMs: 2, toMs: 30, count: 900 }] } }),
   'logs in memory': live({ durability: 'memory', clientLoadPerSecond: 0 }),
   'closed-loop clients with leases': live({ clientLoadPerSecond: 0, clients: 8, leaseReads: true }),
+  'TCP and blocking writes': live({ transport: 'tcp', blockingWrites: true, loss: 0.01 }),
+  'both traits ruled out': live({ transport: 'udp', blockingWrites: false }),
   'long timeouts': live({ electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 33_000, heartbeatMs: 100 }),
 });
 
