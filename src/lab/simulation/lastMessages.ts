@@ -1,13 +1,15 @@
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { delayQuantile, medianOf } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, slowestLink } from '../../shared/delays/places';
-import { resentAfterMs, retransmissionOn } from '../../shared/delays/retransmission';
+import { resendDelays, retransmissionOn } from '../../shared/delays/retransmission';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { Random } from '../../node/random';
 import type { FailoverDelays, FailoverEnvironment } from './failoverDelays';
 
 /** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */
 const MOST_UNDER_WAY = 40;
+/** A number of losses in a row is left out if it holds up a link at fewer crashes than this share. */
+const RAREST_HOLD_UP = 0.002;
 /** Tolerance for floating-point error, so that a command waits for its own write. */
 const ROUNDING = 1e-9;
 
@@ -63,8 +65,7 @@ export class LastMessages {
     random: Random,
   ) {
     const { clientLoadPerSecond = 0, loss } = environment;
-    const retransmission = retransmissionOn(slowestLink(environment), rules.heartbeatMs);
-    const againMs = rules.retransmits === true && loss > 0 ? resentAfterMs(retransmission, 2) : 0;
+    const againMs = rules.retransmits === true ? longestResendMs(rules.heartbeatMs, environment) : 0;
     this.#rules = rules;
     this.#environment = environment;
     this.#delays = delays;
@@ -164,7 +165,7 @@ export class LastMessages {
   #send(leader: NodeId, follower: NodeId, sentMs: number, isCommand = false): boolean {
     const leavesMs = this.#leavesMs(sentMs);
     if (leavesMs > 0) return true;
-    if (this.#random() < this.#environment.loss && this.#rules.retransmits !== true) return false;
+    if (this.#stream === null && this.#random() < this.#environment.loss) return false;
     const atMs = leavesMs + this.#delays.deliveredMs('heartbeat', leader, follower);
     this.#stream?.push({ sentMs, atMs, isCommand });
     this.#arrive(atMs);
@@ -225,4 +226,10 @@ export class LastMessages {
   #roundTripMs(a: NodeId, b: NodeId): number {
     return medianOf(linkDelay(this.#environment, a, b)) + medianOf(linkDelay(this.#environment, b, a));
   }
+}
+
+/** Returns the longest retransmission that may be under way at a crash, ms. */
+function longestResendMs(heartbeatMs: number, environment: FailoverEnvironment): number {
+  const delays = resendDelays(retransmissionOn(slowestLink(environment), heartbeatMs), environment.loss);
+  return delays.findLast(({ ms, chance }) => (chance * ms) / heartbeatMs >= RAREST_HOLD_UP)?.ms ?? 0;
 }

@@ -38,7 +38,8 @@ const about = computed(() => {
   if (nodes === undefined) return '';
   if (lab.following) return 'one of the measured clusters';
   const alive = nodes.filter((node) => node.pid !== null).length;
-  const protocol = lab.cluster?.system === undefined ? 'UDP' : 'TCP';
+  const udp = lab.cluster?.settings.transport === 'tcp' ? 'UDP, as TCP' : 'UDP';
+  const protocol = lab.cluster?.system === undefined ? udp : 'TCP';
   return `${alive} ${alive === 1 ? 'process' : 'processes'} on loopback ${protocol}`;
 });
 </script>

@@ -62,3 +62,10 @@ const blockingWrites = computed({
     />
   </template>
 </template>
+
+<style scoped>
+/* Three choices must fit a column that is meant for a number. */
+.segments :deep(.segment) {
+  padding-inline: 3px;
+}
+</style>
