@@ -358,6 +358,7 @@ export class FakeNode implements ForkedProcess {
       case 'setElectionDeadline':
       case 'trace':
       case 'hectic':
+      case 'blockingWrites':
       case 'idle':
       case 'reportEvery':
       case 'freeze':

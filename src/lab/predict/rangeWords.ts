@@ -78,6 +78,7 @@ interface Finding
   readonly shortestMinMs: number;
   readonly lacksHeadroom: boolean;
   readonly areStallsAssumed: boolean;
+  readonly hasBlockingWrites: boolean;
   /** The causes of the current setting's spurious elections, if it has too many. */
   readonly causes: readonly CauseName[];
   readonly badDay: BadDay;
@@ -266,7 +267,7 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
   const words = {
     network: 'late or lost heartbeats',
     stalls: areStallsAssumed ? 'the assumed stalls' : 'stalls',
-    disk: 'replies that wait for slow writes',
+    disk: `${finding.hasBlockingWrites ? 'heartbeats' : 'replies'} that wait for slow writes`,
   };
   const cause =
     finding.causes.length === 0

@@ -155,6 +155,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     goal: goalsInForce(question),
     shortestMinMs: rangeModel(cluster).shortestMinMs,
     lacksHeadroom,
+    hasBlockingWrites: cluster.blockingWrites === true,
     areStallsAssumed: same(cluster.stalls, ASSUMED_STALLS),
     causes:
       keeps || meets(question.goal, 'spuriousPerDay', current.outlook) ? [] : causesOfElections(cluster),

@@ -123,6 +123,7 @@ export class Member implements ForkedProcess, RelayedMember {
       case 'stop':
         this.kill('SIGKILL');
         return;
+      case 'blockingWrites':
       case 'campaign':
       case 'changeServers':
       case 'compact':

@@ -49,10 +49,12 @@ export class Outbound {
       if (vote !== null) onVoteLost(vote, sentMs);
       return;
     }
+    // Round trips measure the machine's own delay, to which a retransmission must not add.
+    const stamped = conditioner.isHeldUp(message.to) ? { message, stampUs: 0 } : envelope;
     for (const delayMs of delays) {
       const dueUs = Math.round((sentMs + delayMs) * 1000);
       this.sent += 1;
-      const datagram = codec.encode(envelope, dueUs);
+      const datagram = codec.encode(stamped, dueUs);
       // Measure before sending: the recipient may preempt this process before `send` returns.
       if (message.type === 'RequestVote') onRequest(nowMs() - sentMs);
       socket.send(datagram, port);

@@ -1,4 +1,4 @@
-import { plural, rangeInWords } from '../basics/format';
+import { inSeries, plural, rangeInWords } from '../basics/format';
 import { MAX_NODES } from '../basics/ids';
 import { durabilitySchema, MAX_TIMEOUT_MS, usualHeartbeatMs, type CommonSettings } from '../cluster/settings';
 import { traitsInWords, transportSchema, UNSTATED } from '../cluster/traits';
@@ -95,7 +95,15 @@ const PLACES: ValueForm<Places> = {
 
 /** Returns the value form of a trait, which can also be unstated. */
 function orUnstated<T>(form: ValueForm<T>): ValueForm<{ readonly is: T | null }> {
-  return { ...orWord(UNSTATED, form), options: [UNSTATED, ...(form.options ?? [])] };
+  const optional = orWord(UNSTATED, form);
+  const options = [UNSTATED, ...(form.options ?? [])];
+  // Results spell the transport in capitals.
+  return {
+    ...optional,
+    options,
+    allowed: inSeries(options, 'or'),
+    parse: (text) => optional.parse(text.toLowerCase()),
+  };
 }
 
 const onRealNodes = ({ engine }: ExperimentFrame): boolean => engine === 'processes';

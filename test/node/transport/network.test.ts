@@ -98,6 +98,17 @@ describe('a message on its way out', () => {
     expect(requestsTookMs).toEqual([2]);
   });
 
+  it('is not timed if a retransmission delays it, because round trips measure the machine', () => {
+    const heartbeat = { type: 'AppendEntries', from: 1, to: 2, term: 1, entries: [], round: 1 } as const;
+    const message = { ...heartbeat, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
+    const stampAt = (loss: number) => {
+      conditioner.schedule([{ ...rule, loss, tcp: { firstMs: 30, timeoutMs: 200 } }], 0);
+      outbound.send({ message, stampUs: 7 }, clock.now);
+      return new WireCodec(identity, 2).decode(onTheWire.at(-1)!.datagram, 4001, ports);
+    };
+    expect([stampAt(0.1), stampAt(0.9)]).toMatchObject([{ stampUs: 7 }, { stampUs: 0 }]);
+  });
+
   it('vanishes on a link that is cut, and is counted', () => {
     conditioner.schedule([{ ...rule, cut: true }], 0);
     send();
