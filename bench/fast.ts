@@ -95,11 +95,7 @@ export function fastTraits(): Promise<Figure[]> {
         theirs += await trialsOf(released, flags);
         ours += await trialsOf(ROOT, flags);
       }
-      const stated = await trialsOf(ROOT, `${flags} --transport tcp --blocking-writes`);
-      figures.push(
-        atLeast(`${flags}: trials ÷ 0.9.0`, ours / theirs, 0.95, '×'),
-        told(`${flags}: with both traits ÷ without`, `${((TRAIT_ROUNDS * stated) / ours).toFixed(2)} ×`),
-      );
+      figures.push(atLeast(`${flags}: trials ÷ 0.9.0`, ours / theirs, 0.95, '×'));
     }
     return figures;
   });
