@@ -34,12 +34,9 @@ export function stabilityRules(cluster: ClusterDescription): ElectionRules {
   };
 }
 
-/** Returns the rate of the commands whose loss holds up heartbeats. An assumed write rate sends none. */
-export function resentCommandsPerSecond({
-  transport,
-  loss,
-  assumed,
-  writesPerSecond,
-}: ClusterDescription): number {
-  return transport === 'tcp' && loss > 0 && !assumed.writesPerSecond ? writesPerSecond : 0;
+/** Returns the rate of the commands whose loss holds up heartbeats. A write rate that no load or user gave sends none. */
+export function resentCommandsPerSecond(cluster: ClusterDescription): number {
+  const { transport, loss, assumed, writesPerSecond, clientLoadPerSecond } = cluster;
+  const isSent = !assumed.writesPerSecond || clientLoadPerSecond > 0;
+  return transport === 'tcp' && loss > 0 && isSent ? writesPerSecond : 0;
 }

@@ -42,13 +42,15 @@ const models = new LruCache<RangeModel>(1);
  */
 function forAnyRange(cluster: ClusterDescription): ClusterDescription {
   const writesPerSecond = usesWriteRate(cluster) ? cluster.writesPerSecond : 0;
-  return { ...withoutLoad(withTimeouts(cluster, DEFAULT_TIMEOUTS)), writesPerSecond };
+  // Without the load, only this says whether the writes are sent as commands.
+  const assumed = { ...cluster.assumed, writesPerSecond: resentCommandsPerSecond(cluster) === 0 };
+  return { ...withoutLoad(withTimeouts(cluster, DEFAULT_TIMEOUTS)), writesPerSecond, assumed };
 }
 
 /** Caches the last cluster's model, as most requests only try another range in the same cluster. */
 export function rangeModel(described: ClusterDescription): RangeModel {
   const cluster = forAnyRange(described);
-  const key = canonical({ ...cluster, assumed: resentCommandsPerSecond(cluster) });
+  const key = canonical({ ...cluster, assumed: cluster.assumed.writesPerSecond });
   if ((models.get(key)?.samples ?? 0) > MOST_SAMPLES) models.set(key, new RangeModel(cluster));
   return cached(models, key, () => new RangeModel(cluster));
 }

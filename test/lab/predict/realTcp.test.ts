@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
-import { describeExperiment } from '../../../src/shared/predict/description';
+import { rangeModel } from '../../../src/lab/predict/recommendRange';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { describeCluster, describeExperiment, describeLive } from '../../../src/shared/predict/description';
 import { experimentIn } from '../../main/cli/raftLab';
 
 const FOLLOWERS = 2;
@@ -19,5 +21,26 @@ it.each(rows.map((row) => row.split(',')))(
     const ratio = network / (FOLLOWERS * Number(perFollower));
     expect(ratio).toBeGreaterThan(0.5);
     expect(ratio).toBeLessThan(2);
+  },
+);
+
+it.each([2, 500])(
+  'a load of %i per second counts alike on Live, elsewhere and in the search for a range',
+  (load) => {
+    const timeouts = { minMs: 1000, maxMs: 2000, heartbeatMs: 50 };
+    const timing = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 2000, heartbeatMs: 50 };
+    const idle = {
+      ...FIRST_SETTINGS,
+      ...timing,
+      transport: 'tcp',
+      loss: 0.05,
+      clientLoadPerSecond: 0,
+    } as const;
+    const busy = { ...idle, clientLoadPerSecond: load };
+    const networkOf = (cluster) => expectedSpurious(cluster, null).rate!.network;
+    const expected = networkOf(describeCluster(busy));
+    expect(expected).toBeGreaterThan(networkOf(describeCluster(idle)));
+    expect(networkOf(describeLive(busy))).toBe(expected);
+    expect(rangeModel(describeLive(busy)).spurious(timeouts).network).toBe(expected);
   },
 );
