@@ -47,6 +47,8 @@ const INPUTS: Readonly<Record<string, readonly Case[]>> = {
   stall: [['--stall 60000'], ['--stall 60000', '--stalls-per-day 0']],
   preVote: [['--no-pre-vote']],
   checkQuorum: [['--no-check-quorum']],
+  transport: [['--transport tcp', '--loss 5%']],
+  blockingWrites: [['--blocking-writes', '--persist 20']],
   seed: [['--seed 5']],
 };
 
