@@ -144,15 +144,11 @@ function deposedLeaders(
 
 /**
  * Returns another system's failure cases, at the median delays and without stalls, for which its advice has headroom.
- *
- * @param loss defaults to none. These systems' losses of quorum have only an upper estimate, which would multiply
- * timeouts.
  */
-export function systemFailureCases(environment: SpuriousEnvironment, loss = 0): FailureCases {
+export function systemFailureCases(environment: SpuriousEnvironment): FailureCases {
   const { stalls, persist } = environment;
   return new FailureCases({
     ...withLinkDelays(environment, atMedian),
-    loss,
     stalls: { ...stalls, perDay: 0 },
     writesPerSecond: 0,
     persist: atMedian(persist),

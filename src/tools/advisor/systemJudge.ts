@@ -71,7 +71,12 @@ export class SystemJudge {
   readonly #presentTimeoutMs: number;
   readonly #spurious: SpuriousModel;
   readonly #failureCases: FailureCases;
-  /** The same with the environment's packet loss. Null if it has none. */
+  /**
+   * Whether the failure cases leave out the packet loss. A leader with two connections to each follower loses its quorum
+   * only if both are silent, for which there is only an upper estimate that would multiply timeouts.
+   */
+  readonly #warnsOfLoss: boolean;
+  /** The failure cases with that loss, or null unless `#warnsOfLoss`. */
   readonly #lossyFailureCases: FailureCases | null;
   readonly #acceptedRisk: AcceptedRisk;
   readonly #crashes: number;
@@ -102,8 +107,9 @@ export class SystemJudge {
     this.#presentPauseMs = Math.max(1, this.survivesPauseMs(present.elections));
     this.#presentTimeoutMs = timeoutOf(present);
     this.#spurious = new SpuriousModel(cluster);
-    this.#failureCases = systemFailureCases(cluster);
-    this.#lossyFailureCases = environment.loss > 0 ? systemFailureCases(cluster, environment.loss) : null;
+    this.#warnsOfLoss = present.elections.appends !== undefined && environment.loss > 0;
+    this.#failureCases = this.#failureCasesOf(cluster);
+    this.#lossyFailureCases = this.#warnsOfLoss ? systemFailureCases(cluster) : null;
     this.#acceptedRisk = acceptedRisk;
     this.#environmentKey = hash(
       'sha256',
@@ -158,7 +164,7 @@ export class SystemJudge {
     const rules = this.#counted(setting.elections);
     return causesOf(
       this.cluster,
-      (varied) => systemFailureCases(varied).instabilitiesOf(rules, this.goal.spuriousPerDay).length,
+      (varied) => this.#failureCasesOf(varied).instabilitiesOf(rules, this.goal.spuriousPerDay).length,
     );
   }
 
@@ -241,6 +247,10 @@ export class SystemJudge {
   /** Simulates a setting again, on random numbers that follow the request's seed and decide nothing. */
   check({ elections }: Pick<SystemSetting, 'elections'>): Verification {
     return this.crash(elections, { seed: FIXED_SEED + 1 + this.request.seed });
+  }
+
+  #failureCasesOf(cluster: ClusterDescription): FailureCases {
+    return systemFailureCases(this.#warnsOfLoss ? { ...cluster, loss: 0 } : cluster);
   }
 
   #simulate(rules: ElectionRules, run: Run): FailoverCounts {

@@ -74,7 +74,7 @@ function underPacketLoss({ system, judge, advised: { setting } }: Finding): stri
   );
   const when = capitalised(failureCasesInWords([instability]));
   const remedy = safe === undefined ? '' : ` To rule them out, use ${safe.inShort}.`;
-  return `${when}, the packet loss of ${percentTick(judge.request.environment.loss)} may cause spurious elections: ${perDay(instability.spuriousPerDay)} with ${setting.inShort}. That is an upper estimate, which puts every check of the leader’s majority at the worst moment.${remedy}`;
+  return `${when}, the packet loss of ${percentTick(judge.request.environment.loss)} may cause spurious elections: ${perDay(instability.spuriousPerDay)} with ${setting.inShort}. That is an upper estimate, as the leader has a second connection to each follower.${remedy}`;
 }
 
 function unreadTimeouts({ isAssumed, unused, present, advised }: Finding): string | null {

@@ -184,6 +184,12 @@ describe('another system', () => {
   });
 });
 
+it('the advice for etcd holds under the packet loss while a node is down', async () => {
+  const { out } = await raftLab('advise --for etcd --nodes 3 --latency 11 --loss 5%');
+  expect(out).toMatch(/etcd: Raise the timeouts[^\n]*one node down/);
+  expect(out).not.toContain('upper estimate');
+});
+
 describe('Consul with packet loss', () => {
   const advice = async (flags) => (await raftLab(`advise --for consul --places a+b+c@22 ${flags}`)).out;
 

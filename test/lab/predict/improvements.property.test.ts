@@ -7,7 +7,7 @@ import { experimentIn, raftLab } from '../../main/cli/raftLab';
 import { randomCluster } from './randomClusters';
 
 /** `RAFT_LAB_SEEDS=200` tries more clusters. `RAFT_LAB_FIRST_SEED` selects other ones. */
-const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 3 } = process.env;
+const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 8 } = process.env;
 const SEEDS = serverIds(Number(RAFT_LAB_SEEDS ?? 2)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
 const TRIALS = 3000;
 

@@ -53,7 +53,7 @@ describe('the failover model is within 5% of the Raft core at p50 and p99', () =
     ['over TCP with client load and loss', 8000, { ...TCP, nodes: 3, clientLoadPerSecond: 20, loss: 0.05 }],
     ['with blocking writes', 10_000, { ...BLOCKING, persist: delay('lognormal:20:1') }],
     ['with slow blocking writes', 10_000, { ...BLOCKING, ...GUARDED, nodes: 3, persist: delay(50) }],
-    ['with blocking writes under load', 6000, { ...BLOCKING, nodes: 3, clientLoadPerSecond: 20 }],
+    ['with blocking writes under load', 20_000, { ...BLOCKING, nodes: 3, clientLoadPerSecond: 20 }],
     ['with both traits', 15_000, { ...TCP, ...BLOCKING, nodes: 3, loss: 0.02 }],
   ])('%s', (_, elections, changes) => {
     const cluster = clusterWith(changes);
