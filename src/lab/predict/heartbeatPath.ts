@@ -10,7 +10,7 @@ import { NEGLIGIBLE, quantileOf, TAIL_GRID } from './quadrature';
 const BEYOND = 1e-5;
 /** Maximum number of earlier messages considered as possibly blocking a TCP connection. */
 const MOST_BLOCKING = 30;
-/** Of more frequent messages, one per this interval stands for the others, ms. */
+/** The shortest step between the earlier messages that are tried, ms. Each stands for all that its step contains. */
 const FINEST_BLOCKING_MS = 10;
 /** Rounding tolerance, so that a message arriving exactly at a deadline counts as on time. */
 export const ROUNDING_MS = 1e-9;

@@ -169,7 +169,7 @@ export function causeOfQuorumLoss(
 ): SpuriousCause | null {
   const isReached = ({ requests }: Exchange): boolean =>
     requests.some(({ arrivesMs }) => arrivesMs < Infinity);
-  // Of the followers that never answered, one that is down comes last.
+  // A follower that is down sorts after the others that never answered.
   const byLastAnswer = exchanges
     .toSorted((a, b) => Number(isReached(b)) - Number(isReached(a)))
     .map((exchange) => ({ exchange, heard: lastHeard(exchange.answers, steppedDownMs) }))
