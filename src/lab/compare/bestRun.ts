@@ -6,9 +6,10 @@ import { competes, wayOf } from '../../shared/pools/pool';
 import { judgedRange } from '../../shared/pools/rangeRows';
 import { verdictInWords, whyNoneIsLeft } from '../../shared/pools/rangeVerdictWords';
 import type { Result } from '../../shared/pools/result';
-import { timeoutsOf } from '../../shared/predict/advice';
-import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
+import { timeoutsOf, type Timeouts } from '../../shared/predict/advice';
+import { bestMeasured, chosenRange, chosenWithoutTraits } from '../../shared/predict/measuredRanges';
 import { whyAllUnstable } from '../../shared/predict/stability';
+import { withoutTraitsInWords } from '../../shared/predict/unstatedTraits';
 import type { BestRange } from '../../shared/results/runs/comparison';
 import { describeExperiment } from '../../shared/predict/description';
 import { risks } from '../predict/predict';
@@ -34,12 +35,15 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
   );
   const unstable = judged.filter(({ risk }) => risk === 'unstable').map(({ id }) => id);
   const verdict = bestMeasured(judged);
+  const enough = chosenWithoutTraits(judged);
+  const withTraits = (why: string, advised: Timeouts | null): string =>
+    enough === null ? why : `${why} ${withoutTraitsInWords(enough, advised)}`;
   const whyNone =
     whyAllUnstable(judged) ?? (verdict?.losers.length === judged.length ? whyNoneIsLeft(verdict) : null);
   if (whyNone !== null) {
     return {
       headline: 'No range is recommended.',
-      why: capitalised(whyNone),
+      why: withTraits(capitalised(whyNone), null),
       best: [],
       losers: judged.map(({ id }) => id),
       unstable,
@@ -51,7 +55,7 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
   const { headline, why } = verdictInWords(verdict, { chosen, current, recommended: null });
   return {
     headline: `${headline}.`,
-    why,
+    why: withTraits(why, chosen.timeouts),
     best: verdict.best.map(({ id }) => id),
     losers: verdict.losers.map(({ range }) => range.id),
     unstable,

@@ -1,5 +1,6 @@
 import { once } from '../../shared/basics/cache';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
+import { stating, TRAIT_KEYS, type TraitKey } from '../../shared/cluster/traits';
 import { medianOf } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import { USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
@@ -7,6 +8,7 @@ import { majorityLink, runningNodes, withLinkDelays } from '../../shared/delays/
 import { siteLosses } from '../../shared/delays/siteLoss';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import {
+  covers,
   isWithin,
   type AcceptedRisk,
   type FailureCase,
@@ -14,14 +16,23 @@ import {
 } from '../../shared/predict/failureCase';
 import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
+import {
+  excessPerDay,
+  harshestVariants,
+  usualDemands,
+  variantsOf,
+  type Demands,
+  type Variant,
+} from './demands';
 import { sharedSilences } from './linkSilences';
 import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousModel';
 
 /**
- * This file decides whether a setting keeps a leader after the loss of a site or a node, and on a bad day
- * (docs/advisor.md). Every recommendation, and every verdict on measured ranges, asks here. The cases are never
- * combined with each other, but nodes that are already down stay down in all. Links that are constant or nearly so get
- * the usual jitter. Any other link, such as a ping file, keeps its distribution.
+ * This file decides whether a setting keeps a leader after the loss of a site or a node, on a bad day, and with the
+ * traits that the user has not stated (docs/advisor.md). Every recommendation, and every verdict on measured ranges,
+ * asks here. Each case is combined with the traits but with no other case, and nodes that are already down stay down in
+ * all. Links that are constant or nearly so get the usual jitter. Any other link, such as a ping file, keeps its
+ * distribution.
  */
 
 /** A node that is left in a failure case. */
@@ -43,6 +54,8 @@ interface Case {
 export class FailureCases {
   /** The lost sites, the one with the slowest votes first, then the lost nodes, and then the bad day. */
   readonly #cases: readonly Case[];
+  readonly #usual: SpuriousEnvironment;
+  readonly #usualDay: Case;
 
   constructor(usual: SpuriousEnvironment) {
     const { persist } = usual;
@@ -64,17 +77,30 @@ export class FailureCases {
     const slow = onBadDay(usual);
     const badDay = caseOf({ kind: 'bad-day' }, slow, (link) => jitteredReplyMs(link, slow.persist));
     this.#cases = usual.nodes > 1 ? [...lostSites, ...lostNodes, badDay] : [];
+    this.#usual = usual;
+    this.#usualDay = {
+      failureCase: { kind: 'usual-day' },
+      survivors: [],
+      spurious: once(() => new SpuriousModel(usual, silencesOf)),
+    };
   }
 
   /**
-   * Returns each case in which these rules keep no stable leader. Lost sites come first, and the bad day last.
-   *
-   * @param limitPerDay the most spurious elections per day. A bad day is rare, so its limit is at least the default.
+   * Returns each case in which these rules keep no stable leader, with the fewest unstated traits that make it so. The
+   * cases without such traits come first, and among them the lost sites.
    */
-  instabilitiesOf(rules: ElectionRules, limitPerDay: number = DEFAULT_GOAL.spuriousPerDay): Instability[] {
-    return this.#cases.flatMap(
-      (one) => lateReplies(one, rules) ?? deposedLeaders(one, rules, limitPerDay) ?? [],
-    );
+  instabilitiesOf(rules: ElectionRules, demands = usualDemands(this.#usual)): Instability[] {
+    const found: Instability[] = [];
+    for (const variant of variantsOf(rules, this.#usual, demands)) {
+      const { traits } = variant;
+      for (const one of this.#casesOf(demands.unstated)) {
+        const failureCase = { ...one.failureCase, ...(traits.length > 0 && { traits }) };
+        if (found.some((known) => covers(known, failureCase))) continue;
+        const instability = lateReplies(one, variant.rules) ?? deposedLeaders(one, variant, demands);
+        if (instability !== null) found.push({ ...instability, ...failureCase });
+      }
+    }
+    return found.filter(({ kind, traits }) => kind !== 'usual-day' || traits !== undefined);
   }
 
   /**
@@ -83,14 +109,23 @@ export class FailureCases {
    */
   areSurvived(
     rules: ElectionRules,
-    limitPerDay: number = DEFAULT_GOAL.spuriousPerDay,
+    demands = usualDemands(this.#usual),
     acceptedRisk: AcceptedRisk = 'nothing',
   ): boolean {
-    const cases = this.#cases.filter(({ failureCase }) => !isWithin(acceptedRisk, [failureCase]));
+    const counts = ({ failureCase }: Case): boolean => !isWithin(acceptedRisk, [failureCase]);
     return (
-      cases.every((one) => lateReplies(one, rules) === null) &&
-      cases.every((one) => deposedLeaders(one, rules, limitPerDay) === null)
+      this.#cases.filter(counts).every((one) => lateReplies(one, rules) === null) &&
+      harshestVariants(rules, this.#usual, demands).every((variant) =>
+        this.#casesOf(variant.traits)
+          .filter(counts)
+          .every((one) => deposedLeaders(one, variant, demands) === null),
+      )
     );
+  }
+
+  /** Without traits, the usual day is no failure case: callers judge it themselves. */
+  #casesOf(traits: readonly TraitKey[]): readonly Case[] {
+    return traits.length > 0 ? [this.#usualDay, ...this.#cases] : this.#cases;
   }
 }
 
@@ -132,14 +167,15 @@ function lateReplies({ failureCase, survivors }: Case, rules: ElectionRules): In
     : null;
 }
 
+/** A bad day is rare, so its limit is at least the default. */
 function deposedLeaders(
   { failureCase, spurious }: Case,
-  rules: ElectionRules,
-  limitPerDay: number,
+  variant: Variant,
+  { limitPerDay }: Demands,
 ): Instability | null {
-  const spuriousPerDay = spurious().rate(rules).perDay;
   const mostPerDay = Math.max(limitPerDay, failureCase.kind === 'bad-day' ? DEFAULT_GOAL.spuriousPerDay : 0);
-  return spuriousPerDay > mostPerDay ? { ...failureCase, spuriousPerDay } : null;
+  const spuriousPerDay = excessPerDay(spurious(), variant, mostPerDay);
+  return spuriousPerDay === null ? null : { ...failureCase, spuriousPerDay };
 }
 
 /**
@@ -151,6 +187,8 @@ export function systemFailureCases(environment: SpuriousEnvironment): FailureCas
     ...withLinkDelays(environment, atMedian),
     stalls: { ...stalls, perDay: 0 },
     writesPerSecond: 0,
+    // The system's rules have its traits.
+    ...stating(TRAIT_KEYS, false),
     persist: atMedian(persist),
   });
 }

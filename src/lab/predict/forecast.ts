@@ -46,14 +46,14 @@ function usualFigures(cluster: ClusterDescription, size: SampleSize): FailoverFi
     : figuresOf(predictSystem(cluster.system, { cluster, ...size }, null));
 }
 
-/** Returns a cluster's stability with its predicted p99, which an unstable range does not need in order to lose. */
+/** Returns a cluster's stability with its predicted p99, unless it is unstable whatever its traits are. */
 export function risksFor(
   cluster: ClusterDescription,
   kind: ExperimentKind,
   size = USUAL_SAMPLE,
 ): Stability & Risks {
   const stability = stabilityOf(cluster);
-  if (stability.risk === 'unstable') return stability;
+  if (stability.risk === 'unstable' && stability.traits === undefined) return stability;
   const figures = isModelled(cluster, kind) ? usualFigures(cluster, size) : null;
   return { ...stability, predictedP99Ms: figures?.p99DowntimeMs };
 }

@@ -28,7 +28,7 @@ export interface Path {
     readonly weight: number;
     readonly ranks: typeof TAIL_GRID;
   }[];
-  /** Returns the delays that TCP adds in place of the loss under these rules. */
+  /** Returns the delays that TCP adds in place of the loss under these rules, the longest first. */
   readonly resends: (rules: ElectionRules) => readonly ResendDelay[];
 }
 
@@ -80,7 +80,7 @@ function pathOf(
   const longestMs = likelyShare < 1 ? quantile(likelyShare) : Infinity;
   const known = new Map<number, readonly ResendDelay[]>();
   const resends: Path['resends'] = ({ heartbeatMs, nextMessageMs = heartbeatMs }) =>
-    cached(known, nextMessageMs, resendsOf);
+    cached(known, nextMessageMs, () => resendsOf(nextMessageMs).sort((a, b) => b.ms - a.ms));
   return { loss, longestMs, longerThan: tail, arrivals, resends };
 }
 
@@ -147,7 +147,11 @@ export const silentAt = ({ after, without }: Silence, earlyShare: number): numbe
  */
 function blocks(path: Path, rules: ElectionRules, leastMs: number, ms: number): number {
   let total = 0;
-  for (const again of path.resends(rules))
-    total += again.chance * (leastMs + again.ms > ms ? 1 : path.longerThan(ms - again.ms));
+  for (const again of path.resends(rules)) {
+    const isLate = leastMs + again.ms > ms ? 1 : path.longerThan(ms - again.ms);
+    total += again.chance * isLate;
+    // The shorter retransmissions that follow cannot add more than `isLate` together.
+    if (isLate <= BEYOND * total) break;
+  }
   return Math.min(1, total);
 }

@@ -43,10 +43,11 @@ const SHORTER_TAIL = 0.95;
 const FEWEST_SPLITS = 20;
 
 function changesToTry(cluster: ClusterDescription): Change[] {
-  const { nodes, places, preVote, persist, assumed } = cluster;
+  const { nodes, places, preVote, blockingWrites, persist, assumed } = cluster;
   // The order is that of the effort, which decides between changes that help alike.
   const changes: (Change | false)[] = [
     !preVote && { kind: 'pre-vote' },
+    blockingWrites === true && { kind: 'no-blocking-writes' },
     nodes % 2 === 0 &&
       nodes < MAX_NODES && {
         kind: 'voter',

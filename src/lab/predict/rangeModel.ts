@@ -24,6 +24,7 @@ import {
   type RangeResult,
 } from '../../shared/results/rangeRule';
 import type { ElectionRules } from '../../shared/systems/elections';
+import { excessPerDay, harshestVariants, type Demands } from './demands';
 import { stabilityRules } from './electionRules';
 import { fragileWidthMs } from './fragility';
 import { FailureCases } from './failureCases';
@@ -175,26 +176,31 @@ export class RangeModel {
   }
 
   spurious(timeouts: Timeouts): SpuriousRate {
-    return this.#spurious.rate(this.#rules(timeouts));
+    return this.#spurious.rate(this.rulesOf(timeouts));
   }
 
-  /** Returns the spurious elections per day if every stall is longer by `HEADROOM`. */
-  spuriousWithHeadroom(timeouts: Timeouts): number {
-    return this.#withHeadroom.rate(this.#rules(timeouts)).perDay;
+  /** Whether a usual day has few enough spurious elections. See `excessPerDay`. */
+  isCalm(timeouts: Timeouts, demands: Demands, margin = 1): boolean {
+    return this.#isCalmIn(this.#spurious, timeouts, demands, margin);
+  }
+
+  /** Like `isCalm`, if every stall is longer by `HEADROOM`. */
+  isCalmWithHeadroom(timeouts: Timeouts, demands: Demands): boolean {
+    return this.#isCalmIn(this.#withHeadroom, timeouts, demands, 1);
   }
 
   /** See `FailureCases.instabilitiesOf`. */
-  instabilitiesOf(timeouts: Timeouts, limitPerDay: number): Instability[] {
-    return this.#failureCases.instabilitiesOf(this.#rules(timeouts), limitPerDay);
+  instabilitiesOf(timeouts: Timeouts, demands: Demands): Instability[] {
+    return this.#failureCases.instabilitiesOf(this.rulesOf(timeouts), demands);
   }
 
   /** See `FailureCases.areSurvived`. */
-  survivesFailureCases(timeouts: Timeouts, limitPerDay: number, acceptedRisk: AcceptedRisk): boolean {
-    return this.#failureCases.areSurvived(this.#rules(timeouts), limitPerDay, acceptedRisk);
+  survivesFailureCases(timeouts: Timeouts, demands: Demands, acceptedRisk: AcceptedRisk): boolean {
+    return this.#failureCases.areSurvived(this.rulesOf(timeouts), demands, acceptedRisk);
   }
 
   survivesPauseMs(timeouts: Timeouts): number {
-    return survivesPauseMs(this.#rules(timeouts));
+    return survivesPauseMs(this.rulesOf(timeouts));
   }
 
   outlook(timeouts: Timeouts, size: number): Outlook {
@@ -237,7 +243,13 @@ export class RangeModel {
     return cached(this.#samples, key, newSample).estimate(size);
   }
 
-  #rules(timeouts: Timeouts): ElectionRules {
+  rulesOf(timeouts: Timeouts): ElectionRules {
     return stabilityRules(withTimeouts(this.cluster, timeouts));
+  }
+
+  #isCalmIn(model: SpuriousModel, timeouts: Timeouts, demands: Demands, margin: number): boolean {
+    return harshestVariants(this.rulesOf(timeouts), this.cluster, demands).every(
+      (variant) => excessPerDay(model, variant, demands.limitPerDay, margin) === null,
+    );
   }
 }

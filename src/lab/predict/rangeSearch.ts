@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
+import { once } from '../../shared/basics/cache';
 import { roundBetween } from '../../shared/basics/roundNumbers';
 import { ASSUMED_STALLS } from '../../shared/cluster/machineSettings';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
+import type { TraitKey } from '../../shared/cluster/traits';
 import {
   GOAL_NAMES,
   HEADROOM,
@@ -21,6 +23,8 @@ import {
 } from '../../shared/predict/failureCase';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
 import { isNarrow, preferredRange, type RangeResult } from '../../shared/results/rangeRule';
+import type { Demands } from './demands';
+import { survivesPauseMs } from './stallModel';
 import { minimumsFrom, timingsToTry } from './timingsToTry';
 import { withWidth, type RangeModel } from './rangeModel';
 import { FINE, ROUGH } from './rangeSample';
@@ -51,33 +55,54 @@ export interface Choice {
 export class RangeSearch {
   /** Whether stalls need headroom, which only those that the user stated do. */
   readonly #needsHeadroom: boolean;
+  readonly #strict: Demands;
+  /** The demands of the search, which are `#strict` unless even the calmest setting misses them. */
+  readonly #demands = once((): Demands => {
+    const { model, current } = this;
+    const strict = this.#strict;
+    const { minMs, heartbeatMs } = this.#calmestTiming();
+    const calmest = withWidth({ minMs, heartbeatMs }, Math.min(minMs, MAX_TIMEOUT_MS - minMs));
+    const isCalm = (timeouts: Timeouts): boolean =>
+      model.isCalm(timeouts, strict, MARGIN) && this.hasHeadroom(timeouts);
+    return isCalm(current) || isCalm(calmest) ? strict : { ...strict, calmest: model.rulesOf(calmest) };
+  });
 
+  /** @param unstated the traits for both values of which the timeouts must hold */
   constructor(
     private readonly model: RangeModel,
     private readonly goal: AdviceGoal,
     private readonly current: Timeouts,
+    unstated: readonly TraitKey[],
     wantsHeadroom = true,
   ) {
     const { stalls } = model.cluster;
     this.#needsHeadroom = wantsHeadroom && !isDeepStrictEqual(stalls.duration, ASSUMED_STALLS.duration);
+    this.#strict = { limitPerDay: goal.spuriousPerDay, unstated };
   }
 
   /** The preferred timeouts; null if no range elects a leader after 99% of crashes. */
   best(size = FINE): Choice | null {
     const { model, current, goal } = this;
-    const timings = this.#timingsFromCurrent();
-    const calmest = timings.at(-1) ?? { minMs: MAX_TIMEOUT_MS / 2, heartbeatMs: MAX_TIMEOUT_MS / 4 };
-    const usual = this.#steadiest(timings, size) ?? this.#choose(calmest, size);
+    const usual =
+      this.#steadiest(this.#timingsFromCurrent(), size) ?? this.#choose(this.#calmestTiming(), size);
     const isLimited = goal.p99DowntimeMs < Infinity && usual !== null && !usual.point.feasible;
     if (!isLimited) return usual;
     // Headroom yields to a downtime goal, as in the advice for a system.
-    const search = this.#needsHeadroom ? new RangeSearch(model, goal, current, false) : this;
+    const search = this.#needsHeadroom
+      ? new RangeSearch(model, goal, current, this.#strict.unstated, false)
+      : this;
     const lowered = search.#lowered(usual, size);
     return lowered === usual ? usual : { ...lowered, unlowered: usual.preferred };
   }
 
   instabilitiesOf(timeouts: Timeouts): Instability[] {
-    return this.model.instabilitiesOf(timeouts, this.goal.spuriousPerDay);
+    return this.model.instabilitiesOf(timeouts, this.#strict);
+  }
+
+  /** Whether the search accepts some timeouts as stable, at a risk at which it rejects the others. */
+  isSteadier(timeouts: Timeouts, others: Timeouts): boolean {
+    const least = ACCEPTED_RISKS.find((risk) => this.#holds(timeouts, risk));
+    return least !== undefined && !this.#holds(others, least);
   }
 
   /**
@@ -98,16 +123,18 @@ export class RangeSearch {
 
   /**
    * Whether the timeouts meet the limit on spurious elections even if the stated stalls are longer by `HEADROOM`. A
-   * stall of one length that is more frequent than the limit must then cause no election at all.
+   * stall of one length that is more frequent than the limit must then cause no election at all, if any setting
+   * survives it.
    */
-  hasHeadroom(timeouts: Timeouts): boolean {
+  hasHeadroom(timeouts: Timeouts, demands = this.#strict): boolean {
     const { model, goal } = this;
     if (!this.#needsHeadroom) return true;
     const { duration, perDay } = model.cluster.stalls;
     const surviveMs = duration.kind === 'fixed' && perDay > goal.spuriousPerDay ? HEADROOM * duration.ms : 0;
+    const isSurvivable = demands.calmest === undefined || survivesPauseMs(demands.calmest) >= surviveMs;
     return (
-      model.survivesPauseMs(timeouts) >= surviveMs &&
-      model.spuriousWithHeadroom(timeouts) <= goal.spuriousPerDay
+      (!isSurvivable || model.survivesPauseMs(timeouts) >= surviveMs) &&
+      model.isCalmWithHeadroom(timeouts, demands)
     );
   }
 
@@ -115,8 +142,15 @@ export class RangeSearch {
     const outlook = this.model.outlook(timeouts, size);
     const feasible =
       timeouts.minMs >= this.model.shortestMinMs &&
-      GOAL_NAMES.every((name) => meets(this.goal, name, outlook));
+      GOAL_NAMES.every((name) => meets(this.goal, name, outlook)) &&
+      this.model.isCalm(timeouts, this.#strict);
     return { ...timeouts, outlook, feasible };
+  }
+
+  #calmestTiming(): MinAndHeartbeat {
+    return (
+      this.#timingsFromCurrent().at(-1) ?? { minMs: MAX_TIMEOUT_MS / 2, heartbeatMs: MAX_TIMEOUT_MS / 4 }
+    );
   }
 
   #timingsFromCurrent(): MinAndHeartbeat[] {
@@ -132,9 +166,17 @@ export class RangeSearch {
   }
 
   #isUsuallyStable(timeouts: Timeouts): boolean {
-    const { current, goal, model } = this;
+    const { current, model } = this;
     const margin = isSameMinAndHeartbeat(timeouts, current) || timeouts.minMs < current.minMs ? 1 : MARGIN;
-    return model.spurious(timeouts).perDay <= margin * goal.spuriousPerDay && this.hasHeadroom(timeouts);
+    const demands = this.#demands();
+    return model.isCalm(timeouts, demands, margin) && this.hasHeadroom(timeouts, demands);
+  }
+
+  #holds(timeouts: Timeouts, acceptedRisk: AcceptedRisk): boolean {
+    return (
+      this.model.survivesFailureCases(timeouts, this.#demands(), acceptedRisk) &&
+      this.#isUsuallyStable(timeouts)
+    );
   }
 
   /** Like `#firstStable`, and gives up each failure case in turn only if no timing holds there. */
@@ -152,9 +194,6 @@ export class RangeSearch {
    * samples come first, as most timings are discarded.
    */
   #firstStable(timings: readonly MinAndHeartbeat[], size: number, acceptedRisk: AcceptedRisk): Choice | null {
-    const isStable = (timeouts: Timeouts): boolean =>
-      this.model.survivesFailureCases(timeouts, this.goal.spuriousPerDay, acceptedRisk) &&
-      this.#isUsuallyStable(timeouts);
     let stage = ROUGH;
     for (let at = 0; at >= 0;) {
       const timing = timings[at];
@@ -162,7 +201,7 @@ export class RangeSearch {
       if (choice === null) return null;
       const widthMs = choice.point.maxMs - choice.point.minMs;
       const from = at;
-      at = timings.findIndex((other, i) => i >= from && isStable(withWidth(other, widthMs)));
+      at = timings.findIndex((other, i) => i >= from && this.#holds(withWidth(other, widthMs), acceptedRisk));
       if (at === from && stage === size) return choice;
       if (at === from) stage = size;
     }

@@ -2,6 +2,7 @@ import {
   duration,
   inSeries,
   percentTick,
+  perDay,
   predictedPerDay,
   rangeInWords,
   threeDigits,
@@ -21,15 +22,11 @@ import {
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
 import type { CauseName } from '../../shared/predict/causes';
 import { JITTER } from '../../shared/predict/caveatWords';
-import {
-  failureCasesInWords,
-  whyUnstable,
-  type FailureCase,
-  type Instability,
-} from '../../shared/predict/failureCase';
+import { failureCasesInWords, whyUnstable, type Instability } from '../../shared/predict/failureCase';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
 import type { OtherRate } from '../../shared/predict/rateCaveats';
 import { isSameRange } from '../../shared/predict/sameSetting';
+import { withoutTraitsInWords } from '../../shared/predict/unstatedTraits';
 import {
   isNarrow,
   NEGLIGIBLE_SPLITS,
@@ -48,6 +45,8 @@ const FRACTIONS = [
   'a seventh of',
   'an eighth of',
 ];
+
+const SPARE = `${percentTick(HEADROOM - 1)} headroom`;
 
 export interface JitteredChoice {
   /** The current range's split votes with the usual jitter. */
@@ -71,7 +70,7 @@ export interface Instabilities {
 interface Finding
   extends
     Pick<Choice, 'point' | 'preferred' | 'forSplitLimit'>,
-    Pick<Recommendation, 'current' | 'recommended' | 'hardship' | 'fragileWidthMs'> {
+    Pick<Recommendation, 'current' | 'recommended' | 'hardship' | 'withoutTraits' | 'fragileWidthMs'> {
   readonly goal: AdviceGoal;
   /** The goals that the recommended setting misses. */
   readonly missed: readonly GoalName[];
@@ -94,8 +93,11 @@ interface Finding
 export function recommendationInWords(
   finding: Finding,
 ): Pick<Recommendation, 'trade' | 'tradeParts' | 'warnings' | 'why'> {
+  const { withoutTraits, recommended } = finding;
+  const words = tradeOf(trade(finding));
   return {
-    ...tradeOf(trade(finding)),
+    ...words,
+    ...(withoutTraits && { trade: `${words.trade} ${withoutTraitsInWords(withoutTraits, recommended)}` }),
     warnings: [...givenUp(finding), ...warnings(finding)],
     why: [...whyMinAndHeartbeat(finding), whyWidth(finding)],
   };
@@ -116,7 +118,7 @@ function whyKept({ current: { minMs, maxMs }, point, preferred, fragileWidthMs }
 }
 
 function trade(finding: Finding): TradeParts {
-  const { current, recommended, jittered, hardship } = finding;
+  const { current, recommended, jittered } = finding;
   if (jittered !== null) return keptWithoutJitter(current, jittered);
   if (recommended === current) {
     // Only a downtime goal makes the search try shorter minimums.
@@ -125,12 +127,13 @@ function trade(finding: Finding): TradeParts {
       : 'Shorter minimums were not tried: they let briefer pauses depose the leader.';
     return { lead: `Keep ${rangeInWords(current)}`, effect: whyKept(finding), proviso };
   }
+  const gains = gainsInStability(finding);
   return {
     lead: changeInWords(current, recommended),
     effect:
-      hardship === null
+      gains.length === 0
         ? effectOfChange(current, recommended)
-        : effectOfHolding(hardship, current, recommended),
+        : effectOfHolding(inSeries(gains), current, recommended),
     proviso: '',
   };
 }
@@ -158,10 +161,24 @@ function failureInWords(current: AdvicePoint, recommended: AdvicePoint): string 
   return `${culprit} does not reliably keep or elect a leader`;
 }
 
-/** Names the failure case that a change is for, and the downtime that it costs on a usual day. */
-function effectOfHolding(failureCase: FailureCase, current: AdvicePoint, recommended: AdvicePoint): string {
+/** Returns the ways in which a change keeps the leader that the current setting loses. Empty for any other change. */
+function gainsInStability(finding: Finding): string[] {
+  const { goal, current, recommended, hardship, lacksHeadroom, shortestMinMs } = finding;
+  const [from, to] = [current.outlook.spurious.perDay, recommended.outlook.spurious.perDay];
+  const cuts = !meets(goal, 'spuriousPerDay', current.outlook) && perDay(to) !== perDay(from) && to < from;
+  const gains = [
+    ...(cuts ? [`cuts spurious elections from ${perDay(from)} to ${predictedPerDay(to)}`] : []),
+    ...(hardship === null ? [] : [`keeps a stable leader even ${failureCasesInWords([hardship])}`]),
+  ];
+  if (gains.length > 0) return gains;
+  if (current.minMs < shortestMinMs && recommended.minMs >= shortestMinMs)
+    return [`leaves a slow vote the ${duration(shortestMinMs)} that it takes to return`];
+  return lacksHeadroom ? [`survives the stated stall with ${SPARE}`] : [];
+}
+
+/** Names the stability that a change is for, and the downtime that it costs on a usual day. */
+function effectOfHolding(gain: string, current: AdvicePoint, recommended: AdvicePoint): string {
   const [from, to] = [current.outlook, recommended.outlook];
-  const gain = `keeps a stable leader even ${failureCasesInWords([failureCase])}`;
   if (from.p50DowntimeMs === null || to.p50DowntimeMs === null)
     return `${gain}; ${failureInWords(current, recommended)}`;
   const longerMs = Math.round(to.p50DowntimeMs) - Math.round(from.p50DowntimeMs);
@@ -242,7 +259,7 @@ function priceInWords(goal: AdviceGoal, { outlook }: AdvicePoint, needed: Advice
 
 function whyMinAndHeartbeat(finding: Finding): string[] {
   const { goal, current, recommended, shortestMinMs, lacksHeadroom, areStallsAssumed } = finding;
-  const { deciding } = finding.instabilities;
+  const { deciding, cured } = finding.instabilities;
   const { minMs, heartbeatMs } = recommended;
   if (minMs === current.minMs && heartbeatMs === current.heartbeatMs) return [];
   if (minMs < current.minMs && goal.p99DowntimeMs === Infinity)
@@ -273,7 +290,8 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
     finding.causes.length === 0
       ? 'even without any delay, loss or stall'
       : `mostly by ${inSeries(finding.causes.map((name) => words[name]))}`;
-  const namesReply = deciding !== null && 'replyMs' in deciding;
+  const ofTraits = cured.find(({ kind }) => kind === 'usual-day');
+  const namesReply = ofTraits === undefined && deciding !== null && 'replyMs' in deciding;
   const reasons = [
     ...(current.minMs < shortestMinMs && !namesReply
       ? [`a vote can take ${duration(shortestMinMs)} to return`]
@@ -286,18 +304,18 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
       : [
           `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, ${cause})`,
         ]),
-    ...(deciding === null ? [] : [whyUnstable(deciding, 'a smaller change')]),
+    ...(ofTraits === undefined ? [] : [whyUnstable(ofTraits, 'the current timeouts')]),
+    ...(deciding === null || ofTraits !== undefined ? [] : [whyUnstable(deciding, 'a smaller change')]),
   ];
-  const spare = `${percentTick(HEADROOM - 1)} headroom`;
   if (reasons.length > 0)
     return [
-      `The ${changed}, because ${inSeries(reasons)}.${lacksHeadroom ? ` The stated stall gets ${spare}.` : ''}`,
+      `The ${changed}, because ${inSeries(reasons)}.${lacksHeadroom ? ` The stated stall gets ${SPARE}.` : ''}`,
     ];
   if (finding.unlowered !== null && !lacksHeadroom)
     return [`The ${changed} as far as the downtime goal allows.`];
   return [
     lacksHeadroom
-      ? `The ${changed}, to survive the stated stall with ${spare}.`
+      ? `The ${changed}, to survive the stated stall with ${SPARE}.`
       : `The ${changed}, to keep spurious elections below ${threeDigits(goal.spuriousPerDay)} per day.`,
   ];
 }

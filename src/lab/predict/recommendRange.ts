@@ -4,7 +4,7 @@ import { percentTick } from '../../shared/basics/format';
 import { canonical, same } from '../../shared/basics/same';
 import { ASSUMED_STALLS } from '../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
-import { usesWriteRate } from '../../shared/cluster/settings';
+import { activeTraits, stating, withTraits, type TraitKey } from '../../shared/cluster/traits';
 import { withUsualJitter } from '../../shared/delays/jitter';
 import {
   DEFAULT_TIMEOUTS,
@@ -16,12 +16,15 @@ import {
   withTimeouts,
   type AdvicePoint,
   type Recommendation,
+  type Timeouts,
 } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
-import { curedInstabilities } from '../../shared/predict/failureCase';
+import { curedInstabilities, type FailureCase } from '../../shared/predict/failureCase';
+import { isSameSetting } from '../../shared/predict/sameSetting';
+import { unstatedTraits, type WithoutTraits } from '../../shared/predict/unstatedTraits';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
-import { resentCommandsPerSecond } from './electionRules';
+import { sendsWrites } from './electionRules';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';
 import { FINE } from './rangeSample';
@@ -38,13 +41,14 @@ const MOST_SAMPLES = 600;
 const models = new LruCache<RangeModel>(1);
 
 /**
- * Returns what a model of a cluster's ranges depends on. Client load delays the failovers of all ranges alike.
+ * Returns what a model of a cluster's ranges depends on. Client load delays the failovers of all ranges alike, and the
+ * nodes run alike whether a trait is unstated or ruled out.
  */
 function forAnyRange(cluster: ClusterDescription): ClusterDescription {
-  const writesPerSecond = usesWriteRate(cluster) ? cluster.writesPerSecond : 0;
   // Without the load, only this says whether the writes are sent as commands.
-  const assumed = { ...cluster.assumed, writesPerSecond: resentCommandsPerSecond(cluster) === 0 };
-  return { ...withoutLoad(withTimeouts(cluster, DEFAULT_TIMEOUTS)), writesPerSecond, assumed };
+  const assumed = { ...cluster.assumed, writesPerSecond: !sendsWrites(cluster) };
+  const running = withTraits(cluster, activeTraits(cluster));
+  return { ...withoutLoad(withTimeouts(running, DEFAULT_TIMEOUTS)), assumed };
 }
 
 /** Caches the last cluster's model, as most requests only try another range in the same cluster. */
@@ -85,7 +89,7 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel, size 
   }
   const goal = goalsInForce(question);
   const model = modelOf(cluster);
-  const search = new RangeSearch(model, goal, timeouts);
+  const search = new RangeSearch(model, goal, timeouts, unstatedTraits(cluster));
   const choice = search.best(size);
   const current = search.point(timeouts, size);
   const ofCurrent = search.instabilitiesOf(current);
@@ -102,6 +106,7 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel, size 
     current.minMs >= model.shortestMinMs &&
     !lacksHeadroom &&
     cured.length === 0 &&
+    !search.isSteadier(point, current) &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
   const keeps = isAllowed && !isWorthChanging(resultOf(current, model, size), resultOf(point, model, size));
   if (keeps) return { current, recommended: current, choice, lacksHeadroom, instabilities: ifKept };
@@ -129,6 +134,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
       forSplitLimit: null,
       badDay: null,
       hardship: null,
+      withoutTraits: null,
       fragileWidthMs: current.minMs,
       ...noRange('at every width, more than 1% of simulated crashes elect no leader'),
       warnings: ['No setting meets all goals here.'],
@@ -142,7 +148,8 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     recommended,
     forSplitLimit: choice.forSplitLimit && shown(choice.forSplitLimit),
     badDay: badDayOf(withTimeouts(cluster, recommended), limited),
-    hardship: instabilities.deciding && (instabilities.cured[0] ?? instabilities.deciding),
+    hardship: hardshipOf(instabilities),
+    withoutTraits: withoutTraits(question, chosen.recommended),
     fragileWidthMs: rangeModel(cluster).fragileWidthMs(recommended),
   };
   const keepsFragile = keeps && current.maxMs - current.minMs < found.fragileWidthMs;
@@ -164,6 +171,27 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     jittered: keeps ? choiceWithJitter(question, current) : null,
   });
   return { ...found, ...words };
+}
+
+/** Returns the failure case to name as the reason for a change. A usual day with an unstated trait is the plainest. */
+function hardshipOf({ cured, deciding }: Instabilities): FailureCase | null {
+  const usual = cured.find(({ kind }) => kind === 'usual-day');
+  if (deciding !== null) return usual ?? cured[0] ?? deciding;
+  return usual ?? (cured[0]?.traits === undefined ? null : cured[0]);
+}
+
+/** Returns what the user would be advised after ruling out the unstated traits; null if they change nothing. */
+function withoutTraits(question: RangeQuestion, advised: Timeouts): WithoutTraits | null {
+  const { cluster } = question;
+  const unstated = unstatedTraits(cluster);
+  const ruledOut = { ...cluster, ...stating(unstated, false) };
+  const { minMs, maxMs, heartbeatMs } = chooseRange({ ...question, cluster: ruledOut }).recommended;
+  const enough = { minMs, maxMs, heartbeatMs };
+  if (isSameSetting(enough, advised)) return null;
+  const searchWith = (trait: TraitKey): RangeSearch =>
+    new RangeSearch(rangeModel(cluster), goalsInForce(question), timeoutsOf(cluster), [trait]);
+  const alone = unstated.filter((trait) => searchWith(trait).isSteadier(advised, enough));
+  return { ...enough, traits: alone.length > 0 ? alone : unstated };
 }
 
 /** Repeats the choice with the usual jitter, if the current range then splits clearly more votes; otherwise null. */

@@ -12,6 +12,7 @@ import {
 import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
 import type { Instability } from '../../shared/predict/failureCase';
 import type { Stability } from '../../shared/predict/stability';
+import { traitsNamedBy } from '../../shared/predict/unstatedTraits';
 import { SHORTEST_USUAL_TIMEOUT_MS, type ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
 import { spuriousRate } from './expectedSpurious';
@@ -29,13 +30,20 @@ export function stabilityOf(cluster: ClusterDescription): Stability {
   const failureCases = failureCasesOf(cluster, !isBuiltIn);
   const { minMs } = shortestRange(cluster);
   const isUsuallyStable = isCalmOnUsualDay(cluster, rules) && minMs >= usualVoteMs(cluster);
-  const [hardship] = isUsuallyStable ? failureCases.instabilitiesOf(rules) : [];
+  const instabilities = isUsuallyStable ? failureCases.instabilitiesOf(rules) : [];
+  const [hardship] = instabilities;
   const isUnproven = !isBuiltIn && minMs < SHORTEST_USUAL_TIMEOUT_MS;
   const known = { survivesPauseMs: survivesPauseMs(rules), isFragile: isBuiltIn && isFragile(cluster) };
   if (isUsuallyStable && hardship === undefined) return { ...known, risk: isUnproven ? 'unproven' : null };
   const hasRemedy = isBuiltIn && !hasNodeTimeouts(cluster) && cluster.loss <= MAX_LOSS;
   const remedy = hasRemedy ? remedyFor(cluster, failureCases) : undefined;
-  return { ...known, risk: 'unstable', ...(hardship && { hardship }), ...(remedy && { remedy }) };
+  return {
+    ...known,
+    risk: 'unstable',
+    ...(hardship && { hardship }),
+    ...(hardship?.traits && { traits: traitsNamedBy(instabilities) }),
+    ...(remedy && { remedy }),
+  };
 }
 
 /**

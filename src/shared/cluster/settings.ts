@@ -140,9 +140,12 @@ export function isDemonstrationLoad(load: Load): boolean {
   return isSameLoad({ ...load, leaseReads: null }, FIRST_SETTINGS);
 }
 
-/** Whether the rate of writes bears on the stability of built-in nodes. Over TCP, each write's messages can be lost too. */
+/**
+ * Whether the rate of writes bears on the stability of built-in nodes, with any value of an unstated trait. Over TCP,
+ * each write's messages can be lost too.
+ */
 export function usesWriteRate({ checkQuorum, blockingWrites, transport, loss }: CommonSettings): boolean {
-  return checkQuorum || blockingWrites === true || (transport === 'tcp' && loss > 0);
+  return checkQuorum || blockingWrites !== false || (transport !== 'udp' && loss > 0);
 }
 
 /** Extracts the basic timing fields from settings, omitting `candidateTimeout` and `leaseMs`. */

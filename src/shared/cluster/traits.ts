@@ -2,7 +2,8 @@ import * as z from 'zod/mini';
 
 /**
  * This file defines the two traits in which most Raft implementations differ from the built-in nodes. A trait that is
- * omitted or null is unstated. The nodes then run as they do with `udp` and without blocking writes.
+ * omitted or null is unstated. The nodes then run as they do with `udp` and without blocking writes, and advice holds
+ * for both values.
  */
 
 export const transportSchema = z.enum(['udp', 'tcp']);
@@ -20,6 +21,15 @@ export type Traits = z.output<z.ZodMiniObject<typeof traitsShape>>;
 export const UNSTATED = 'unstated';
 
 export const TRAIT_KEYS = ['transport', 'blockingWrites'] as const satisfies (keyof Traits)[];
+export type TraitKey = (typeof TRAIT_KEYS)[number];
+
+/** States that an implementation has these traits, or that it lacks them as the built-in nodes do. */
+export function stating(keys: readonly TraitKey[], has: boolean): Traits {
+  return {
+    ...(keys.includes('transport') && { transport: has ? 'tcp' : 'udp' }),
+    ...(keys.includes('blockingWrites') && { blockingWrites: has }),
+  };
+}
 
 /** Extracts the traits that are stated. */
 export function statedTraits({ transport = null, blockingWrites = null }: Traits): Traits {

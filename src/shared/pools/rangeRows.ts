@@ -105,7 +105,7 @@ export function comparablePools(
 /** @param target the highest acceptable split-vote rate, or null */
 export function judgedRange(
   { id, experiment, summary }: Result,
-  { risk, hardship, remedy, isFragile, predictedP99Ms }: Risks,
+  { risk, hardship, traits, remedy, isFragile, predictedP99Ms }: Risks,
   target: number | null,
 ): JudgedRange {
   return {
@@ -113,6 +113,7 @@ export function judgedRange(
     timeouts: timeoutsOf(experiment.cluster),
     risk,
     hardship,
+    traits,
     remedy,
     isFragile,
     predictedP99Ms,

@@ -13,6 +13,7 @@ import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 import type { FailureCase } from './failureCase';
 import type { RateCaveats } from './rateCaveats';
+import type { WithoutTraits } from './unstatedTraits';
 
 /** The goals that recommended timeouts must meet. Each limit is the highest acceptable value. */
 export const adviceGoalSchema = z.strictObject({
@@ -273,7 +274,9 @@ export interface Recommendation {
   readonly fragileWidthMs: number;
   /** The failure case for which the minimum or the heartbeat is changed, if any. `--json` has released this name. */
   readonly hardship: FailureCase | null;
-  /** A sentence stating the recommended range with its benefits and costs. */
+  /** What suffices without the unstated traits. Null unless they change the recommendation. */
+  readonly withoutTraits: WithoutTraits | null;
+  /** A sentence stating the recommended range with its benefits and costs, and one on `withoutTraits`. */
   readonly trade: string;
   readonly tradeParts: TradeParts;
   /** Warnings about goals that are missed or costly to meet, shown before `trade`. */
@@ -284,7 +287,7 @@ export interface Recommendation {
 
 /** A single change to a cluster, other than its timeouts. */
 export type Change =
-  | { readonly kind: 'pre-vote' }
+  | { readonly kind: 'pre-vote' | 'no-blocking-writes' }
   /** `site` is that of the added node, in a cluster with sites. */
   | { readonly kind: 'voter'; readonly nodes: number; readonly site?: string }
   | { readonly kind: 'disk'; readonly writeMs: number };

@@ -25,6 +25,8 @@ import {
   type Timeouts,
 } from './advice';
 import { usesWriteRate } from '../cluster/settings';
+import { stating } from '../cluster/traits';
+import { unstatedTraits } from './unstatedTraits';
 import { describeAdvised } from './adviceEnvironment';
 import type { ClusterDescription } from './description';
 import {
@@ -115,12 +117,15 @@ export function adviceFigures(
     ? 'from the assumed heartbeat'
     : 'from the settings';
   const goal = goalsInForce(request);
+  const cluster = describeAdvised(request);
   const failover = basisOf(request, FAILOVER_INPUTS);
   const bases: Record<GoalName, string> = {
     p99DowntimeMs: failover,
     spuriousPerDay: basisOf(
       request,
-      usesWriteRate(describeAdvised(request)) ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
+      usesWriteRate({ ...cluster, ...stating(unstatedTraits(cluster), false) })
+        ? ENVIRONMENT_INPUTS
+        : STABILITY_INPUTS,
     ),
     splitVotes: failover,
     heartbeatsPerSecond: `${settings}, summed over all followers`,

@@ -1,11 +1,19 @@
 import { duration, inSeries, percentTick, predictedPerDay } from '../basics/format';
+import type { TraitKey } from '../cluster/traits';
 import { USUAL_JITTER } from '../delays/jitter';
+import { underTraits } from './unstatedTraits';
 
-/** A condition worse than the usual day, under which a recommended range must still keep a leader. */
-export type FailureCase =
+/**
+ * A condition worse than the usual day of the nodes as they run, under which a recommended range must still keep a
+ * leader. `usual-day` occurs only with `traits`.
+ */
+export type FailureCase = (
   | { readonly kind: 'lost-site'; readonly site: string }
-  | { readonly kind: 'node-down' }
-  | { readonly kind: 'bad-day' };
+  | { readonly kind: 'node-down' | 'bad-day' | 'usual-day' }
+) & {
+  /** The unstated traits that the implementation is taken to have, if any. */
+  readonly traits?: readonly TraitKey[] | undefined;
+};
 
 /** The failure case under which a setting does not keep a stable leader, with the figure that shows it. */
 export type Instability = FailureCase &
@@ -23,8 +31,16 @@ export type AcceptedRisk = (typeof ACCEPTED_RISKS)[number];
 
 export function isWithin(acceptedRisk: AcceptedRisk, instabilities: readonly FailureCase[]): boolean {
   return instabilities.every(
-    ({ kind }) => ACCEPTED_RISKS.indexOf(kind) <= ACCEPTED_RISKS.indexOf(acceptedRisk),
+    ({ kind }) =>
+      kind !== 'usual-day' && ACCEPTED_RISKS.indexOf(kind) <= ACCEPTED_RISKS.indexOf(acceptedRisk),
   );
+}
+
+/** Whether one failure case is another, or that one with fewer traits. */
+export function covers(one: FailureCase, other: FailureCase): boolean {
+  const siteOf = (each: FailureCase): string | null => (each.kind === 'lost-site' ? each.site : null);
+  const hasNoOtherTrait = (one.traits ?? []).every((trait) => other.traits?.includes(trait));
+  return one.kind === other.kind && siteOf(one) === siteOf(other) && hasNoOtherTrait;
 }
 
 /** Returns the instabilities of one setting that another does not have. */
@@ -32,10 +48,7 @@ export function curedInstabilities(
   before: readonly Instability[],
   after: readonly Instability[],
 ): Instability[] {
-  const siteOf = (one: FailureCase): string | null => (one.kind === 'lost-site' ? one.site : null);
-  return before.filter(
-    (one) => !after.some((other) => other.kind === one.kind && siteOf(other) === siteOf(one)),
-  );
+  return before.filter((one) => !after.some((other) => covers(other, one)));
 }
 
 /** With more lost sites than this, only their number is given. */
@@ -43,6 +56,17 @@ const MOST_SITES_NAMED = 2;
 
 /** Formats failure cases as an adverbial, such as "without london or tokyo, or on a bad day". */
 export function failureCasesInWords(failureCases: readonly FailureCase[]): string {
+  const traitsOf = ({ traits = [] }: FailureCase): string => underTraits(traits);
+  return [...new Set(failureCases.map(traitsOf))]
+    .map((traits) => {
+      const alike = failureCases.filter((one) => traitsOf(one) === traits);
+      const isUsual = alike.some(({ kind }) => kind === 'usual-day');
+      return isUsual ? traits : `${conditionsInWords(alike)} ${traits}`.trimEnd();
+    })
+    .join(', or ');
+}
+
+function conditionsInWords(failureCases: readonly FailureCase[]): string {
   const sites = [...new Set(failureCases.flatMap((one) => (one.kind === 'lost-site' ? one.site : [])))];
   const named = sites.length > MOST_SITES_NAMED ? `any one of ${sites.length} sites` : inSeries(sites, 'or');
   return [
@@ -52,12 +76,17 @@ export function failureCasesInWords(failureCases: readonly FailureCase[]): strin
   ].join(', or ');
 }
 
+const JITTERED = `, and with ±${percentTick(USUAL_JITTER)} of jitter`;
+const ASSUMED: Readonly<Record<FailureCase['kind'], string>> = {
+  'lost-site': JITTERED,
+  'node-down': JITTERED,
+  'bad-day': ', with twice the latency and slower writes',
+  'usual-day': '',
+};
+
 /** Formats an instability as a clause that names its assumptions. */
 export function whyUnstable(instability: Instability, subject: string): string {
-  const when =
-    instability.kind === 'bad-day'
-      ? `${failureCasesInWords([instability])}, with twice the latency and slower writes,`
-      : `${failureCasesInWords([instability])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`;
+  const when = `${failureCasesInWords([instability])}${ASSUMED[instability.kind]},`;
   return 'replyMs' in instability
     ? `${when} a majority can take ${duration(instability.replyMs)} to reply`
     : `${when} ${subject} would depose healthy leaders (${predictedPerDay(instability.spuriousPerDay)})`;

@@ -16,13 +16,14 @@ export interface WhatHelps {
   readonly splitCauses: readonly CauseName[];
 }
 
-export function withChange<T extends Pick<ClusterSettings, 'nodes' | 'preVote' | 'persist'>>(
-  settings: T,
-  change: Change,
-): T {
+export function withChange<
+  T extends Pick<ClusterSettings, 'nodes' | 'preVote' | 'blockingWrites' | 'persist'>,
+>(settings: T, change: Change): T {
   switch (change.kind) {
     case 'pre-vote':
       return { ...settings, preVote: true };
+    case 'no-blocking-writes':
+      return { ...settings, blockingWrites: false };
     case 'voter':
       return { ...settings, nodes: change.nodes };
     case 'disk':
@@ -36,6 +37,8 @@ function changeInWords(change: Change): { readonly action: string; readonly pric
   switch (change.kind) {
     case 'pre-vote':
       return { action: 'Turn on PreVote', price: 'one more round trip' };
+    case 'no-blocking-writes':
+      return { action: 'Remove blocking writes', price: 'a heartbeat path that bypasses the disk' };
     case 'voter':
       return {
         action: `Use ${change.nodes} nodes`,

@@ -1,6 +1,7 @@
 import type { Timeouts } from './advice';
 import { TOLERANCE } from './agreement';
-import type { Risks } from './stability';
+import { withTraitsRuledOut, type Risks } from './stability';
+import type { WithoutTraits } from './unstatedTraits';
 import { preferredRange, SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import { verdictOn } from '../results/target';
@@ -199,6 +200,15 @@ export function chosenRange<Range extends JudgedRange>(
     return { range, widthMs: timeouts.maxMs - timeouts.minMs, p99Ms: p99.value, splitVotes: splits.value };
   });
   return favourite ?? preferredRange(results)?.range;
+}
+
+/** Returns the range that would be chosen if the user ruled out the unstated traits; null if they change nothing. */
+export function chosenWithoutTraits(
+  ranges: readonly JudgedRange[],
+  preferred: readonly (string | undefined)[] = [],
+): WithoutTraits | null {
+  const chosen = chosenRange(judgeRanges(withTraitsRuledOut(ranges)), preferred);
+  return chosen?.traits === undefined ? null : { ...chosen.timeouts, traits: chosen.traits };
 }
 
 /** Two tied ranges, of which one fails over faster and the other has fewer split votes beyond chance. */

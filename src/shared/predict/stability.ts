@@ -1,3 +1,4 @@
+import type { TraitKey } from '../cluster/traits';
 import type { MinAndHeartbeat } from './advice';
 import { failureCasesInWords, type FailureCase } from './failureCase';
 
@@ -12,6 +13,8 @@ export interface Stability {
   readonly risk: 'unstable' | 'unproven' | null;
   /** The first failure case in which the range is unstable. Undefined if it is stable, or unstable on a usual day. */
   readonly hardship?: FailureCase | undefined;
+  /** Set if the range is unstable only with traits that the user has not stated. */
+  readonly traits?: readonly TraitKey[] | undefined;
   /** The nearest minimum and heartbeat that are stable. Set only for an unstable range of the built-in nodes. */
   readonly remedy?: MinAndHeartbeat | undefined;
   /** See `FRAGILE_SPLITS`. Never true for another system, whose width is not a setting. */
@@ -22,6 +25,11 @@ export interface Stability {
 export interface Risks extends Omit<Stability, 'survivesPauseMs'> {
   /** The predicted p99 downtime, which a few hundred trials give only roughly. Null or undefined if there is none. */
   readonly predictedP99Ms?: number | null | undefined;
+}
+
+/** Returns ranges as they would be judged if the user ruled out the unstated traits. */
+export function withTraitsRuledOut<Range extends Risks>(ranges: readonly Range[]): Range[] {
+  return ranges.map((range) => (range.traits === undefined ? range : { ...range, risk: null }));
 }
 
 /** Formats the fault of unstable ranges as a predicate: "is predicted not to keep a stable leader without london". */

@@ -67,7 +67,7 @@ const RULES: readonly Rule[] = [
   [
     ['writeRate'],
     ({ system, cluster }) => system === undefined && !usesWriteRate(cluster),
-    (name) => `no leader waits for a write. Add ${name('checkQuorum')} or ${name('blockingWrites')}`,
+    (name) => `no leader waits for a write without ${name('checkQuorum')} or ${name('blockingWrites')}`,
   ],
   [['stall'], ({ environment }) => environment.stallsPerDay === 0, (name) => `${name('stallsPerDay')} is 0`],
   [

@@ -8,7 +8,8 @@ import {
   type JudgedRange,
 } from '../predict/measuredRanges';
 import { timeoutsOf, type Timeouts } from '../predict/advice';
-import { whyAllUnstable } from '../predict/stability';
+import { whyAllUnstable, withTraitsRuledOut } from '../predict/stability';
+import { traitsNamedBy, withoutTraitsInWords } from '../predict/unstatedTraits';
 import { isNarrow, isWorthChanging, SAME_P99, WORSE_P99 } from '../results/rangeRule';
 import { inSentence } from '../settings/setting';
 import type { SettingId } from '../settings/settings';
@@ -121,9 +122,23 @@ function judged({ cell, summary, stability }: SweepCell, { cluster }: Experiment
   };
 }
 
+/** Returns the sentence on the longest range that would be preferred without the unstated traits, if they matter. */
+function unstatedInWords(sweep: Sweep, cells: readonly (SweepCell | null)[]): string[] {
+  const base = timeoutsOf(sweep.base.cluster);
+  const passedOver = competingCells(sweep, cells).flatMap((line) => {
+    const preferred = preferredAmong(withTraitsRuledOut(line), base);
+    return line.filter(({ cell, traits }) => cell === preferred?.cell && traits !== undefined);
+  });
+  const longest = passedOver
+    .map(({ timeouts }) => timeouts)
+    .sort((a, b) => a.minMs - b.minMs || a.maxMs - b.maxMs)
+    .at(-1);
+  return longest ? [withoutTraitsInWords({ ...longest, traits: traitsNamedBy(passedOver) }, null)] : [];
+}
+
 /**
- * Returns sentences on the values of the other axes that have no preferred cell, for a sweep that has some. Empty if
- * every value has one.
+ * Returns sentences on what the preferred cells of a sweep leave open: the values of the other axes that have none, and
+ * the ranges that only unstated traits rule out.
  */
 export function gapsInWords(sweep: Sweep, cells: readonly (SweepCell | null)[]): string[] {
   const along = rangeAxis(sweep);
@@ -144,6 +159,7 @@ export function gapsInWords(sweep: Sweep, cells: readonly (SweepCell | null)[]):
       gaps.filter((line) => !isUnstable(line)),
       '.',
     ),
+    ...unstatedInWords(sweep, cells),
   ];
 }
 
@@ -156,7 +172,7 @@ export function whyNonePreferred(sweep: Sweep, cells: readonly (SweepCell | null
     .flat()
     .filter(({ cell }) => cells[cell]?.stability !== undefined);
   const unstable = whyAllUnstable(tried);
-  if (unstable !== null) return unstable;
+  if (unstable !== null) return [unstable, ...unstatedInWords(sweep, cells)].join(' ');
   const ranges = cellExperiments(sweep).map((experiment) => experiment?.cluster ?? []);
   const areNarrow = ranges
     .flat()

@@ -77,7 +77,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
     caveats: rateCaveatsOf(advised),
     improvements: improvementsFor(question, recommended, size),
     leaders: leadersAdvice(request, timing),
-    assumptions: assumptionsOf(request),
+    assumptions: assumptionsOf(request, recommendation.withoutTraits),
   };
 }
 

@@ -20,6 +20,7 @@ import { isWithin, type AcceptedRisk, type Instability } from '../../shared/pred
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import { heartbeatsOnly, type ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
+import type { Demands } from '../../lab/predict/demands';
 import { systemFailureCases, type FailureCases } from '../../lab/predict/failureCases';
 import { failoverEnvironment } from '../../lab/predict/predictedCrashes';
 import { causesOf, causesOfElections } from '../../lab/predict/removedInputs';
@@ -79,6 +80,7 @@ export class SystemJudge {
   /** The failure cases with that loss, or null unless `#warnsOfLoss`. */
   readonly #lossyFailureCases: FailureCases | null;
   readonly #acceptedRisk: AcceptedRisk;
+  readonly #demands: Demands;
   readonly #crashes: number;
   /** A hash, because measured delays can have thousands of samples. */
   readonly #environmentKey: string;
@@ -111,6 +113,7 @@ export class SystemJudge {
     this.#failureCases = this.#failureCasesOf(cluster);
     this.#lossyFailureCases = this.#warnsOfLoss ? systemFailureCases(cluster) : null;
     this.#acceptedRisk = acceptedRisk;
+    this.#demands = { limitPerDay: this.goal.spuriousPerDay, unstated: [] };
     this.#environmentKey = hash(
       'sha256',
       JSON.stringify({ ...environment, stalls: null, writesPerSecond: null }),
@@ -151,7 +154,7 @@ export class SystemJudge {
   }
 
   instabilitiesOf({ elections }: SystemSetting): Instability[] {
-    return this.#failureCases.instabilitiesOf(this.#counted(elections), this.goal.spuriousPerDay);
+    return this.#failureCases.instabilitiesOf(this.#counted(elections), this.#demands);
   }
 
   causesOfElections({ elections }: SystemSetting): readonly CauseName[] {
@@ -164,7 +167,7 @@ export class SystemJudge {
     const rules = this.#counted(setting.elections);
     return causesOf(
       this.cluster,
-      (varied) => this.#failureCasesOf(varied).instabilitiesOf(rules, this.goal.spuriousPerDay).length,
+      (varied) => this.#failureCasesOf(varied).instabilitiesOf(rules, this.#demands).length,
     );
   }
 
@@ -172,9 +175,7 @@ export class SystemJudge {
   lossyInstability({
     elections,
   }: SystemSetting): Extract<Instability, { spuriousPerDay: number }> | undefined {
-    return (
-      this.#lossyFailureCases?.instabilitiesOf(this.#counted(elections), this.goal.spuriousPerDay) ?? []
-    )
+    return (this.#lossyFailureCases?.instabilitiesOf(this.#counted(elections), this.#demands) ?? [])
       .flatMap((one) => (one.kind !== 'bad-day' && 'spuriousPerDay' in one ? one : []))
       .sort((a, b) => b.spuriousPerDay - a.spuriousPerDay)[0];
   }

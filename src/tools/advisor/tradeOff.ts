@@ -8,6 +8,7 @@ import type { Instability } from '../../shared/predict/failureCase';
 import { isSameSetting } from '../../shared/predict/sameSetting';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
+import { unstatedTraits } from '../../shared/predict/unstatedTraits';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
 import { FINE } from '../../lab/predict/rangeSample';
 import { RangeSearch } from '../../lab/predict/rangeSearch';
@@ -56,7 +57,12 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
 
 export function rangeTradeOff({ request, current, recommended }: Advice): TradeOff {
   const cluster = describeAdvised(request);
-  const search = new RangeSearch(rangeModel(cluster), goalsInForce(request), current);
+  const search = new RangeSearch(
+    rangeModel(cluster),
+    goalsInForce(request),
+    current,
+    unstatedTraits(cluster),
+  );
   const pointOf = (point: AdvicePoint): TradePoint => ({
     ...point,
     preVote: cluster.preVote,

@@ -5,6 +5,7 @@ import { usesWriteRate } from '../../shared/cluster/settings';
 import { RETRANSMISSION_IN_WORDS } from '../../shared/delays/retransmission';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
+import { NO_DEADLINE, type WithoutTraits } from '../../shared/predict/unstatedTraits';
 import { diskCanDepose, type ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
 import { NEW_TERMS_PER_DAY } from '../../lab/predict/stallModel';
@@ -60,17 +61,21 @@ export function systemAssumptions(
   ];
 }
 
-export function assumptionsOf(request: AdviceRequest): readonly string[] {
+export function assumptionsOf(
+  request: AdviceRequest,
+  withoutTraits: WithoutTraits | null,
+): readonly string[] {
   const { preVote, checkQuorum, transport, blockingWrites } = request.environment;
   const { current = DEFAULT_TIMEOUTS, evidence } = request;
   return [
     `Current range: ${rangeInWords(current)} (${sourceOf(evidence, 'range')}). Current heartbeat interval: ${current.heartbeatMs} ms (${sourceOf(evidence, 'heartbeat')}).`,
     ...inputsOf(request),
-    linksInWords(transport === 'tcp'),
+    linksInWords(transport === 'tcp' || withoutTraits?.traits.includes('transport')),
     writeRateAssumption(request, usesWriteRate(describeAdvised(request))),
     blockingWrites
       ? 'Every message waits for its sender’s earlier writes, heartbeats included.'
-      : `A follower’s replies wait for its earlier writes, but heartbeats do not wait for the leader’s.${blockingWrites === false ? '' : ' If they do in your implementation, state blocking writes.'}`,
+      : `A follower’s replies wait for its earlier writes. ${blockingWrites === false ? 'Heartbeats' : 'In the figures, heartbeats'} do not wait for the leader’s.`,
+    NO_DEADLINE,
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'
       : 'The leader is unprotected: a single follower that misses heartbeats for one timeout deposes it. Enabling both PreVote and CheckQuorum would prevent that.',

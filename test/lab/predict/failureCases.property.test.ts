@@ -10,11 +10,12 @@ import { ASSUMED_WRITE } from '../../../src/shared/experiment/chargedWrites';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { onBadDay } from '../../../src/shared/results/rangeRule';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
-import { DRAWS, EXCLUDED, randomCluster } from './randomClusters';
+import { DRAWS, EXCLUDED, lossyOrSlowCluster, randomCluster } from './randomClusters';
 
 /** `RAFT_LAB_SEEDS=200` tries more clusters, and watches each for longer. `RAFT_LAB_FIRST_SEED` selects other ones. */
 const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 1 } = process.env;
-const SEEDS = serverIds(Number(RAFT_LAB_SEEDS ?? 2)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
+const seeds = (usually) =>
+  serverIds(Number(RAFT_LAB_SEEDS ?? usually)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
 /** The work of one simulation, in heartbeats and commands sent to a follower. */
 const MESSAGES = RAFT_LAB_SEEDS === undefined ? 8000 : 80_000;
 const TRIALS = 2;
@@ -136,10 +137,34 @@ it.each([
   );
 });
 
-it.each([...(RAFT_LAB_SEEDS === undefined ? KNOWN : []), ...SEEDS.map(randomCluster)])(
+it.each([...(RAFT_LAB_SEEDS === undefined ? KNOWN : []), ...seeds(2).map(randomCluster)])(
   'the advice holds on the Raft core: %s',
   async (flags) => {
     const promise = await promiseFor(flags);
     expect(promise === null ? [] : brokenPromises(promise), promise?.flags).toEqual([]);
+  },
+);
+
+const IMPLEMENTATIONS = ['udp', 'tcp'].flatMap((transport) =>
+  ['--no-blocking-writes', '--blocking-writes'].map((writes) => `--transport ${transport} ${writes}`),
+);
+
+it.each([
+  ['--nodes 3 --latency 15 --loss 3% --election-timeout 150-450 --heartbeat 15', [2, 3]],
+  ['--nodes 3 --latency 0.3 --persist 2+1%:400 --election-timeout 150-450', [1, 3]],
+])('the core refutes a range that suits only the built-in nodes: %s', (flags, refuted) => {
+  expect(
+    IMPLEMENTATIONS.filter((traits) => brokenPromises({ flags: `${flags} ${traits}`, perDay: 1 }).length > 0),
+  ).toEqual(refuted.map((at) => IMPLEMENTATIONS[at]));
+});
+
+it.each(seeds(20).map(lossyOrSlowCluster))(
+  'advice for unstated traits holds on the Raft core with any of them: %s',
+  async (cluster) => {
+    const { flags } = (await promiseFor(cluster))!;
+    for (const traits of IMPLEMENTATIONS) {
+      const promise = { flags: `${flags} ${traits}`, perDay: DEFAULT_GOAL.spuriousPerDay };
+      expect(brokenPromises(promise), promise.flags).toEqual([]);
+    }
   },
 );

@@ -65,7 +65,7 @@ describe('three regions', () => {
 });
 
 describe('one node down', () => {
-  const LOSSY = `--loss 0.1% --persist 1 ${GUARDED}`;
+  const LOSSY = `--loss 0.1% --transport udp --persist 1 ${GUARDED}`;
   const paceFor = (flags) => {
     const { minMs, heartbeatMs } = chooseRange(clusterQuestion(clusterOf(flags), null)).recommended;
     return [minMs, heartbeatMs];
@@ -80,13 +80,15 @@ describe('one node down', () => {
   it.each([
     ['--persist lognormal:1:0.7'],
     ['--persist lognormal:0.1:1 --load 2000'],
-    ['--persist lognormal:2:0.8 --load 100'],
+    ['--persist lognormal:2:0.8 --load 100 --no-blocking-writes'],
   ])('leaves a clean LAN with a good SSD alone: %s', (disk) => {
     expect(paceFor(`--nodes 3 --latency 0.3 ${disk} ${GUARDED}`)).toEqual([150, 75]);
   });
 
   it('does not count writes against leases, with which no leader steps down', () => {
-    expect(paceFor('--nodes 3 --persist lognormal:12:0.8 --pre-vote --lease-reads')).toEqual([150, 75]);
+    expect(
+      paceFor('--nodes 3 --persist lognormal:12:0.8 --pre-vote --lease-reads --no-blocking-writes'),
+    ).toEqual([150, 75]);
   });
 
   it.each([
@@ -120,7 +122,11 @@ describe('the stability of a range', () => {
   it.each([
     ['a lost site', REGIONS, { hardship: { site: 'london' }, remedy: { minMs: 300, heartbeatMs: 75 } }],
     ['a bad day', `--latency 40 ${GUARDED}`, { hardship: { kind: 'bad-day' }, remedy: { minMs: 200 } }],
-    ['lost heartbeats', '--latency 1 --loss 0.01', { remedy: { minMs: 150, heartbeatMs: 30 } }],
+    [
+      'lost heartbeats',
+      '--latency 1 --loss 0.01 --transport udp',
+      { remedy: { minMs: 150, heartbeatMs: 30 } },
+    ],
     [
       'a lost site of etcd',
       `--system etcd ${SITES} --election-timeout 200 --heartbeat 20`,

@@ -18,7 +18,8 @@ const jsonOf = async (line) => JSON.parse((await raftLab(`${line} --json`)).out)
 it.each([
   ['--nodes 3 --latency 0.3', 'lognormal:5:0.7', ['pre-vote'], ['disk']],
   ['--nodes 3 --latency 0.3 --pre-vote', 'lognormal:5:0.7', [], ['network']],
-  ['--nodes 3 --latency 1', 'lognormal:12:0.8', ['pre-vote', 'disk'], ['disk']],
+  ['--nodes 3 --latency 1 --no-blocking-writes', 'lognormal:12:0.8', ['pre-vote', 'disk'], ['disk']],
+  ['--nodes 3 --latency 1 --blocking-writes', 'lognormal:12:0.8', ['disk', 'no-blocking-writes'], ['disk']],
   ['--nodes 4 --latency 15', undefined, ['voter'], ['network']],
   ['--nodes 5 --latency 15', undefined, [], ['network']],
   ['--nodes 5 --latency 15', '12', ['disk'], ['network']],
@@ -63,7 +64,7 @@ it('at most two changes are named, and a new node’s site and a higher split-vo
   expect((await raftLab('predict --places a+a+b+b@20 --latency 0.3 --pre-vote')).out).toContain(
     'one more server in a.',
   );
-  expect((await raftLab('advise --nodes 3 --persist 600')).out).toMatch(
+  expect((await raftLab('advise --nodes 3 --persist 600 --no-blocking-writes')).out).toMatch(
     /Use disks with 1 ms writes at 150–300 ms to cut p99 downtime from 4\d{3} ms to 2\d\d ms, for new hardware and 0\.\d+% split votes\./,
   );
 });

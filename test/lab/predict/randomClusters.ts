@@ -62,11 +62,28 @@ export const DRAWS = {
 
 /** Returns the flags of a realistic cluster. */
 export function randomCluster(seed: number): string {
+  return drawnBy(DRAWS, seed);
+}
+
+/** Returns the flags of a cluster with loss, a slow disk or both, whose traits are unstated. */
+export function lossyOrSlowCluster(seed: number): string {
+  const { nodes, latency, preVote, checkQuorum, electionTimeout, load, arrivals } = DRAWS;
+  const loss = ({ pick }) => pick(false, false, '0.1%', '1%', '3%');
+  const persist = ({ pick, maybe, loss: isLossy }) =>
+    (!isLossy || maybe(0.5)) &&
+    pick('lognormal:5:0.7', 'lognormal:12:0.8', 'lognormal:25:1', ...UNEVEN_DISKS);
+  return drawnBy(
+    { nodes, latency, loss, persist, preVote, checkQuorum, electionTimeout, load, arrivals },
+    seed,
+  );
+}
+
+function drawnBy(draws: Partial<typeof DRAWS>, seed: number): string {
   const random = seededRandom(seed);
   const pick = (...values) => values[Math.floor(random() * values.length)];
   const maybe = (chance) => random() < chance;
   const drawn = {};
-  for (const [flag, draw] of Object.entries(DRAWS)) drawn[flag] = draw({ pick, maybe, ...drawn } as never);
+  for (const [flag, draw] of Object.entries(draws)) drawn[flag] = draw({ pick, maybe, ...drawn } as never);
   return Object.entries(drawn)
     .filter(([, value]) => value !== false)
     .map(([flag, value]) => (value === true ? typedName(flag) : `${typedName(flag)} ${String(value)}`))

@@ -242,7 +242,10 @@ it('a flat p99 does not leave a range with three times the split votes', () => {
 });
 
 it('for a downtime goal, a dip in p99 where one election fewer suffices is found', () => {
-  const { recommended } = ask({ nodes: 6, latencyMs: 0.5, loss: 0.1 }, { p99DowntimeMs: 560 });
+  const { recommended } = ask(
+    { nodes: 6, latencyMs: 0.5, loss: 0.1, transport: 'udp' },
+    { p99DowntimeMs: 560 },
+  );
   expect(recommended).toMatchObject({ minMs: 150, feasible: true });
   expect(recommended.outlook.p99DowntimeMs).toBeLessThan(560);
 });
@@ -261,10 +264,10 @@ it('the minimum is raised above the round trip of a vote', () => {
 });
 
 it('loss is answered with more heartbeats, and with a longer minimum where heartbeats are limited', () => {
-  const free = choose({ loss: 0.05 }).recommended;
+  const free = choose({ loss: 0.05, transport: 'udp' }).recommended;
   expect(free).toMatchObject({ minMs: 150, feasible: true });
   expect(free.outlook.spurious.perDay).toBeLessThanOrEqual(0.5);
-  const limited = choose({ loss: 0.05 }, { heartbeatsPerSecond: 50 }).recommended;
+  const limited = choose({ loss: 0.05, transport: 'udp' }, { heartbeatsPerSecond: 50 }).recommended;
   expect(limited).toMatchObject({ heartbeatMs: 80, feasible: true });
   expect(limited.minMs).toBeGreaterThanOrEqual(400);
 });

@@ -58,7 +58,7 @@ describe('a delay on the command line', () => {
     expect(await said('predict --trials 0 --system etcd --election-timeout 500')).toMatch(
       /300 ms pause.*--stall 600/,
     );
-    expect(await said('advise')).toMatch(/3 pings in a row.*--stall 600/);
+    expect(await said('advise --transport udp')).toMatch(/3 pings in a row.*--stall 600/);
     expect(await said('advise --stall 600')).not.toContain('in a row');
     expect(await said('advise --for etcd')).not.toContain('in a row');
   }, 60_000);

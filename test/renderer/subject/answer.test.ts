@@ -101,7 +101,7 @@ it.each([0, 100])(
     await live({ latency: { kind: 'fixed', ms: 80 }, clientLoadPerSecond: load }, [], { predict });
     const [, headline] = /median, (\d+) ms p99/.exec(card())!;
     expect(Number(headline) / 4239).toBeCloseTo(1, 1);
-    expect(card()).toContain(`instead of ${headline} ms`);
+    expect(card()).toMatch(new RegExp(`150–300.*${headline}.*200–\\d+|200–\\d+.*150–300.*${headline}`));
   },
 );
 
@@ -172,7 +172,7 @@ it('a target that adds seconds of downtime shows that cost, and is not the main 
 });
 
 it('a recommendation that changes the heartbeat says why, and the key compares both', async () => {
-  const { press, pass } = await live({ loss: 0.02 });
+  const { press, pass } = await live({ loss: 0.02, transport: 'udp' });
   expect(card()).toMatch(/Recommended: .*heartbeat \d+ ms .*The heartbeat interval is shortened, because/);
   await press('u');
   await pass(100);

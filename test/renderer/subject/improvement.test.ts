@@ -24,7 +24,8 @@ const answering =
     );
 const [recommend, whatHelps] = [answering(recommendRange), answering(calculate)];
 
-const LAN = { nodes: 3, latency: parseDistribution('0.3'), persist: parseDistribution('lognormal:5:0.7') };
+const OPEN = { nodes: 3, latency: parseDistribution('0.3'), persist: parseDistribution('lognormal:5:0.7') };
+const LAN = { ...OPEN, blockingWrites: false };
 
 async function live(settings, options = {}) {
   const open = await start({
@@ -51,6 +52,21 @@ it('the best change takes the place of the usual sentence after Keep, one click 
   await click(open.button(/^Undo/));
   await open.pass(1500);
   expect(open.lab.cluster!.settings.preVote).toBe(false);
+});
+
+it('the verdict names the range that suffices without a trait, one click states that, and Undo reverts it', async () => {
+  const open = await live(OPEN);
+  expect(verdict()).toMatch(
+    /^Recommended: .* if heartbeats wait for writes, .* Without blocking writes, 150–300 ms .*is enough\.$/,
+  );
+  await click(open.button('Without blocking writes'));
+  await open.pass(1500);
+  expect(open.lab.cluster!.settings.blockingWrites).toBe(false);
+  expect(verdict()).toMatch(/^Keep 150–300 ms (?!.*blocking)/);
+  await click(open.button(/^Undo/));
+  await open.pass(1500);
+  expect(open.lab.cluster!.settings.blockingWrites ?? null).toBeNull();
+  expect(verdict()).toContain('Without blocking writes');
 });
 
 it('one more node comes with its range, and one Undo reverts both', async () => {

@@ -56,7 +56,7 @@ const ownAdvice = (given: Given, current?) =>
 it('writes of 600 ms are not blamed on an assumed latency of 0.5 ms', () => {
   const why = ownAdvice({ persist: delay('600') });
   expect(why).toContain('mostly by replies that wait for slow writes');
-  expect(why).not.toMatch(/latency|network|late or lost/);
+  expect(why).not.toMatch(/assumed latency|network|late or lost/);
 });
 
 it('a heartbeat that outlasts the timeout is blamed on no input', () => {

@@ -32,7 +32,7 @@ describe('advise', () => {
 
   it('does not call a heartbeat assumed that the advice chose', async () => {
     useSmallSamples();
-    const { out } = await raftLab('advise --nodes 3 --loss 5%');
+    const { out } = await raftLab('advise --nodes 3 --loss 5% --transport udp');
     expect(out).toMatch(/Recommended .*, heartbeat [1-6]\d ms\n/);
     expect(out).toContain('Current heartbeat interval: 75 ms (assumed)');
   });
@@ -81,7 +81,8 @@ describe('advise', () => {
   });
 
   it('agrees with predict in every figure for the same inputs', async () => {
-    const inputs = '--nodes 4 --latency 40 --loss 1% --persist 5 --election-timeout 300-400 --json';
+    const inputs =
+      '--nodes 4 --latency 40 --loss 1% --transport udp --persist 5 --election-timeout 300-400 --json';
     const advice = JSON.parse((await raftLab(`advise --no-check-quorum ${inputs}`)).out);
     const { recommendation } = JSON.parse((await raftLab(`predict --pre-vote ${inputs}`)).out);
     const { minMs, maxMs, heartbeatMs, outlook } = recommendation.recommended;

@@ -133,7 +133,9 @@ describe('the trade-off of a system', () => {
 });
 
 describe('the trade-off of a generic range', () => {
-  const { advice, tradeOff, chart } = asked({ form: { nodes: 5, roundTripMs: 40, roundTripP99Ms: 60 } });
+  const { advice, tradeOff, chart } = asked({
+    form: { nodes: 5, roundTripMs: 40, roundTripP99Ms: 60, transport: 'udp', blockingWrites: false },
+  });
 
   it('passes through the recommended range, and scales the maximum and the heartbeat with the minimum', () => {
     const { minMs, maxMs, heartbeatMs, outlook } = advice.recommended;

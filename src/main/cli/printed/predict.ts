@@ -22,6 +22,8 @@ import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import type { RateCaveats } from '../../../shared/predict/rateCaveats';
 import type { CoreOnly } from '../../../shared/predict/unpredicted';
+import { NO_DEADLINE } from '../../../shared/predict/unstatedTraits';
+import { stating } from '../../../shared/cluster/traits';
 import { whoWins, type WhoWins } from '../../../shared/results/whoWins';
 import { winnersOf } from '../../../shared/results/wins';
 import { switchesInWords } from '../../../shared/settings/assumptions';
@@ -114,13 +116,14 @@ function caveatBlocks({ caveats, loadCaveats, settings }: Asked): Block[] {
 function basisOf(
   { simulated, assumptions }: Prediction,
   asked: Asked,
-  { recommended }: Recommendation,
+  { recommended, withoutTraits }: Recommendation,
 ): string[] {
   const { cluster } = asked;
+  const { blockingWrites, transport } = { ...cluster, ...stating(withoutTraits?.traits ?? [], true) };
   const { perDay, duration: length } = cluster.stalls;
   const stalls = `${threeDigits(perDay)} stalls per day per node, ${cluster.assumed.stalls ? `averaging ${ASSUMED_STALLS.duration.meanMs} ms (--stall)` : `of ${delayInWords(length)}`}`;
-  const waiting = cluster.blockingWrites
-    ? 'Heartbeats wait for the leader’s writes'
+  const waiting = blockingWrites
+    ? `Heartbeats ${cluster.blockingWrites ? '' : 'may '}wait for the leader’s writes`
     : cluster.checkQuorum && 'Replies to heartbeats wait for the follower’s writes';
   const writes =
     waiting === false
@@ -129,7 +132,8 @@ function basisOf(
   return [
     `The leader survives a pause of ${duration(recommended.outlook.survivesPauseMs)} ${NO_LOST_HEARTBEAT}. Spurious elections assume ${stalls}.`,
     ...writes,
-    ...(cluster.transport === 'tcp' && cluster.loss > 0 ? [RETRANSMISSION_IN_WORDS] : []),
+    ...(transport === 'tcp' && cluster.loss > 0 ? [RETRANSMISSION_IN_WORDS] : []),
+    NO_DEADLINE,
     ...(simulated === null
       ? assumptions.slice(-1)
       : [sampleInWords(simulated, asked), ...ideals(asked.settings)]),

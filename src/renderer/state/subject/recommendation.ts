@@ -12,6 +12,7 @@ import { describeCluster } from '../../../shared/predict/description';
 import type { FailureCase } from '../../../shared/predict/failureCase';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
+import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
@@ -30,6 +31,7 @@ export interface LiveRecommendation {
   readonly isPlainKeep: boolean;
   /** A sentence on the limits of the advice, or ''. */
   readonly proviso: string;
+  readonly withoutTraits: WithoutTraits | null;
   /**
    * Reason for changing the minimum timeout or heartbeat, for keeping a fragile range, or for another system's verdict
    * other than `keep`. Null if there is none, or the verdict gives it.
@@ -41,6 +43,7 @@ const ASSUMED: Readonly<Record<FailureCase['kind'], string>> = {
   'lost-site': `That allows for ${JITTER}.`,
   'node-down': `That allows for ${JITTER}.`,
   'bad-day': 'A bad day has twice the latency.',
+  'usual-day': '',
 };
 
 /** Requests a recommendation for the built-in nodes. @param target highest acceptable split-vote rate, or null */
@@ -49,12 +52,10 @@ export async function builtInRecommendation(
   settings: ClusterSettings,
   target: number | null,
 ): Promise<LiveRecommendation> {
-  const { current, recommended, forSplitLimit, warnings, tradeParts, why, hardship, fragileWidthMs } =
-    await lab.recommend({
-      settings,
-      target,
-    });
-  const { lead, effect, proviso } = tradeParts;
+  const found = await lab.recommend({ settings, target });
+  const { current, recommended, forSplitLimit, warnings, why, hardship, withoutTraits, fragileWidthMs } =
+    found;
+  const { lead, effect, proviso } = found.tradeParts;
   const settingsAt = (timeouts: Timeouts) => withTimeouts(settings, timeouts);
   const changesTiming = !isSameMinAndHeartbeat(recommended, current);
   const needsReason = changesTiming || recommended.maxMs - recommended.minMs < fragileWidthMs;
@@ -70,6 +71,7 @@ export async function builtInRecommendation(
         : { headline: lead, why: asSentence(effect) },
     isPlainKeep: lead === `Keep ${rangeInWords(current)}`,
     proviso: hardship === null ? proviso : ASSUMED[hardship.kind],
+    withoutTraits,
     reason: needsReason && hardship === null ? (why[0] ?? null) : null,
   };
 }
@@ -112,6 +114,7 @@ export async function systemRecommendation(
     },
     isPlainKeep: false,
     proviso: '',
+    withoutTraits: null,
     // The later sentences quote the advisor's downtimes, which can assume another disk and load than the card's figure.
     reason: advice.verdict === 'keep' ? null : (advice.why[0] ?? null),
   };

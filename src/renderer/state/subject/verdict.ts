@@ -4,6 +4,7 @@ import { settingsOf } from '../../../shared/experiment/liveSettings';
 import {
   bestMeasured,
   chosenRange,
+  chosenWithoutTraits,
   confirmedAgainst,
   isTradeOff,
   judgeRanges,
@@ -16,6 +17,7 @@ import { sameTimeouts } from '../../../shared/pools/setup';
 import { withTimeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
 import type { Stability } from '../../../shared/predict/stability';
+import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { verdictOn } from '../../../shared/results/target';
 import { predictedRange, type LiveRecommendation } from './recommendation';
 
@@ -59,6 +61,8 @@ export interface Judgement {
   readonly overruling: JudgedRange | undefined;
   /** The one range that the screen advises, or null if there is none yet. */
   readonly advised: ClusterSettings | null;
+  /** The measured range that `verdict` would choose without the unstated traits, if they matter. */
+  readonly withoutTraits: WithoutTraits | null;
 }
 
 export function poolAt(settings: ClusterSettings | null, among: readonly Pool[]): Pool | undefined {
@@ -87,7 +91,8 @@ export function judge(evidence: Evidence): Judgement {
   const verdict = isPredicted || measured === null || chosen === undefined ? null : { ...measured, chosen };
   const best = verdict?.chosen ?? overruling;
   const advised = best === undefined ? recommended : withTimeouts(current, best.timeouts);
-  return { step, compared, verdict, confirmedAgainst: confirmed, overruling, advised };
+  const withoutTraits = verdict && chosenWithoutTraits(judged, preferredIds);
+  return { step, compared, verdict, confirmedAgainst: confirmed, overruling, advised, withoutTraits };
 }
 
 interface Known {

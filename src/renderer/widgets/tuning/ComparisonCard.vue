@@ -18,6 +18,7 @@ import ActionButton from '../ui/ActionButton.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import RangeTable from './RangeTable.vue';
 import RemarkLine from './RemarkLine.vue';
+import TraitOffer from './TraitOffer.vue';
 import { useHeldHeight } from './useHeldHeight';
 import { useVerdictWords } from './useVerdictWords';
 import WhoWins from './WhoWins.vue';
@@ -32,7 +33,7 @@ const subject = useSubjectStore();
 const exports = useExportStore();
 const actions = useActions();
 const improvements = useImprovementStore();
-const { verdict, improvement, warning, note } = useVerdictWords();
+const { verdict, improvement, withoutTraits, warning, note } = useVerdictWords();
 const enlarged = ref(false);
 const heldHeight = useHeldHeight(
   useTemplateRef('words'),
@@ -88,6 +89,11 @@ function ignoreSecondClick(event: MouseEvent): void {
             part
           }}</span></template
         >
+        <TraitOffer
+          v-if="withoutTraits !== null"
+          :enough="withoutTraits"
+          @click.capture="ignoreSecondClick"
+        />
       </div>
     </header>
     <div class="rows" tabindex="0" role="group" aria-label="Ranges">
@@ -130,7 +136,7 @@ header {
   line-height: 1.34;
 }
 
-.link {
+.verdict :deep(.link) {
   color: var(--accent);
   font-weight: 560;
   text-align: left;

@@ -134,7 +134,11 @@ export function useVerdictWords() {
     return isUsual ? (improvements.best?.brief ?? null) : null;
   });
 
-  return { verdict, improvement, warning, note };
+  const withoutTraits = computed(() =>
+    measurement.running ? null : (verdicts.judgement.withoutTraits ?? advised.value?.withoutTraits ?? null),
+  );
+
+  return { verdict, improvement, withoutTraits, warning, note };
 }
 
 /** Says that a finished measurement of the current or the advised range is too small for a verdict; '' if none is. */
