@@ -61,7 +61,7 @@ export function harshestVariants(
  * @param margin the share that the variant may use of the room between the calmest setting and the limit
  */
 export function excessPerDay(
-  model: SpuriousModel,
+  model: Pick<SpuriousModel, 'rate'>,
   { rules, calmest }: Variant,
   limitPerDay: number,
   margin = 1,
@@ -73,7 +73,7 @@ export function excessPerDay(
   const isCalm =
     least.perDay < limitPerDay
       ? rate.perDay - least.perDay <= margin * (limitPerDay - least.perDay)
-      : sum(CAUSES.map((cause) => Math.max(0, rate[cause] - NEAR_CALMEST * least[cause]))) <=
+      : rate.perDay - sum(CAUSES.map((cause) => Math.min(rate[cause], NEAR_CALMEST * least[cause]))) <=
         margin * limitPerDay;
   return isCalm ? null : rate.perDay;
 }

@@ -102,7 +102,7 @@ export class LinkSilences {
       patience: Wait,
       perSecond: number,
       duration: Distribution,
-    ): HeldReplies =>
+    ): readonly HeldReplies[] =>
       heldReplies(this.answers(), { perSecond, duration }, heartbeatMs, waitQuantile(patience, 0)),
   );
 

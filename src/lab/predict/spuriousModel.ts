@@ -18,7 +18,7 @@ import {
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { blockedPerDay, type FollowerWrites } from './blockingWrites';
 import { oneWay, type Path } from './heartbeatPath';
-import { holdNothing } from './heldReplies';
+import { holdNothing, type HeldReplies } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
 import { perRules, sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf, TAIL_GRID } from './quadrature';
@@ -155,7 +155,7 @@ export class SpuriousModel {
       const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
       const silences = Math.max(
         sum(timings.map((late) => late.chance * this.#networkPerDay(late.rules, followers))),
-        rules.commandsPerSecond === undefined ? 0 : this.#networkPerDay(underLoad(rules), followers),
+        ...underLoad(rules).map((busy) => this.#networkPerDay(busy, followers)),
       );
       const network = this.#withFailedStarts(rules, followers, silences, NO_WRITES);
       const withWrites = rules.firstReplyAwaitsEntry
@@ -246,16 +246,21 @@ export class SpuriousModel {
     if (stepsDown === null || !awaitsFollowersWrites(rules)) return 0;
     if (holdNothing({ perSecond, duration }, heartbeatMs)) return 0;
     const held = eachOf(followers, ({ link }) => link.held(rules, stepsDown, perSecond, duration));
+    const electionsPerSecond = (held[0] ?? []).map(
+      (level, at) => level.perSecond * this.#deposedPerWrite(held.flatMap((levels) => levels[at] ?? [])),
+    );
+    // No leader steps down before it has waited in vain.
+    return MS_PER_DAY / (1000 / Math.max(0, ...electionsPerSecond) + waitQuantile(stepsDown, 0));
+  }
+
+  #deposedPerWrite(ofFollowers: readonly HeldReplies[]): number {
     const areOverdue = (phase?: number): number =>
       atLeast(
         this.#tooMany,
-        held.map(({ byPhase, overdue }) => overdue + (1 - overdue) * (byPhase[phase ?? -1] ?? 0)),
+        ofFollowers.map(({ byPhase, overdue }) => overdue + (1 - overdue) * (byPhase[phase ?? -1] ?? 0)),
       );
-    const phases = held[0]?.byPhase.map((_, phase) => areOverdue(phase)) ?? [];
-    const perWrite =
-      (sum(phases) / phases.length - areOverdue()) / Math.max(1 - areOverdue(), Number.EPSILON);
-    // No leader steps down before it has waited in vain.
-    return MS_PER_DAY / (1000 / (perSecond * Math.max(0, perWrite)) + waitQuantile(stepsDown, 0));
+    const phases = ofFollowers[0]?.byPhase.map((_, phase) => areOverdue(phase)) ?? [];
+    return (sum(phases) / phases.length - areOverdue()) / (1 - areOverdue());
   }
 
   /**
@@ -285,15 +290,18 @@ export class SpuriousModel {
 
 /**
  * Returns the rules of a leader whose commands and commit notices count as heartbeats. Over TCP they reveal a loss
- * sooner, but each can be lost itself, so the worse of a busy and an idle leader decides.
+ * sooner, but each can be lost itself. So the worst leader decides: an idle one, one at the full load, or one with the
+ * most commands that reveal no loss sooner.
  */
-const underLoad = perRules((rules): ElectionRules => {
-  const { heartbeatMs, commandsPerSecond: clientLoadPerSecond = 0 } = rules;
-  return {
+const underLoad = perRules((rules): ElectionRules[] => {
+  const { heartbeatMs, commandsPerSecond } = rules;
+  if (commandsPerSecond === undefined) return [];
+  const loads = new Set([commandsPerSecond, Math.min(commandsPerSecond, 1000 / heartbeatMs)]);
+  return [...loads].map((clientLoadPerSecond) => ({
     ...rules,
     heartbeatMs: 1000 / (1000 / heartbeatMs + 2 * clientLoadPerSecond),
     nextMessageMs: nextMessageMs({ heartbeatMs, clientLoadPerSecond }),
-  };
+  }));
 });
 
 /**

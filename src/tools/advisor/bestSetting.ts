@@ -1,6 +1,12 @@
 import { FAILOVER_GOALS, HEADROOM } from '../../shared/predict/advice';
-import { scaledWaits, SHORTEST_USUAL_TIMEOUT_MS, waitQuantile } from '../../shared/systems/elections';
+import {
+  scaledWaits,
+  SHORTEST_USUAL_TIMEOUT_MS,
+  waitQuantile,
+  type ElectionRules,
+} from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
+import { excessPerDay } from '../../lab/predict/demands';
 import { candidatesFor, DEFAULT_SHAPE, OTHER_SHAPES, timeoutOf } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
@@ -42,6 +48,31 @@ export function bestSetting(system: RaftSystem, present: SystemSetting, judge: S
   if (!needsHeadroom) return present;
   const longer = candidates.filter((setting) => timeoutOf(setting) > timeoutOf(present));
   return longer.findLast((setting) => isFastEnough(setting, judge)) ?? present;
+}
+
+/**
+ * Returns the shortest longer setting that has only the elections which no setting prevents. Undefined if the present
+ * one has no others, or if some setting is stable.
+ */
+export function partialRemedy(
+  system: RaftSystem,
+  present: SystemSetting,
+  judge: SystemJudge,
+): SystemSetting | undefined {
+  const longer = candidatesFor(system, present, DEFAULT_SHAPE).filter(
+    (setting) => timeoutOf(setting) > timeoutOf(present),
+  );
+  const calmest = longer.at(-1);
+  if (calmest === undefined || judge.isUsuallyStable(calmest)) return undefined;
+  const model = { rate: (rules: ElectionRules) => judge.spurious(rules, Infinity) };
+  const isCalm = ({ elections: rules }: SystemSetting, margin: number): boolean =>
+    excessPerDay(
+      model,
+      { traits: [], rules, calmest: calmest.elections },
+      judge.goal.spuriousPerDay,
+      margin,
+    ) === null;
+  return isCalm(present, 1) ? undefined : longer.find((setting) => isCalm(setting, 1 / MODEL_ERROR));
 }
 
 /** Whether the confidence intervals show that a setting meets every goal, or no simulation could show more. */

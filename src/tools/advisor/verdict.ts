@@ -25,7 +25,8 @@ import {
 } from '../../shared/predict/failureCase';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { variableInWords } from '../../shared/systems/origin';
-import { crashCaveat, timedFailureOf } from '../../shared/systems/system';
+import { crashCaveat, timedFailureOf, type SystemSetting } from '../../shared/systems/system';
+import { partialRemedy } from './bestSetting';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
 import { mainCause, modeledCause, SAME_SETTINGS } from './causes';
 import { namesOf } from './configuration/mixedSettings';
@@ -277,8 +278,26 @@ function infeasible(finding: Finding): Explained {
   }
   const { verdict, headline, assumption } = mainCause(unstable);
   const proviso = assumption === undefined ? '' : ` with ${assumption}`;
-  return { verdict, headline: `${headline}: no setting meets the goals${proviso}`, why };
+  const unmet = `${headline}: no setting meets the goals${proviso}`;
+  const partial = partialRemedy(system, present.setting, byHeartbeats);
+  if (partial === undefined) return { verdict, headline: unmet, why };
+  const [from, to] = [present.setting, partial].map(({ elections }) =>
+    perDay(judge.spurious(elections).perDay),
+  );
+  return {
+    verdict,
+    headline: `${unmet}. To cut spurious elections from ${from} to ${to}, raise the timeouts to ${valuesOf(partial, present.setting)}`,
+    why,
+  };
 }
+
+/** Lists a new setting's values, and PreVote if the setting turns that on. */
+function valuesOf(setting: SystemSetting, present: SystemSetting): string {
+  return `${setting.inShort}${addsPreVote(setting, present) ? ', and turn on PreVote' : ''}`;
+}
+
+const addsPreVote = (setting: SystemSetting, present: SystemSetting): boolean =>
+  setting.elections.preVote && !present.elections.preVote;
 
 /** Describes the downtime at the shortest stable timeout, or reports that no timeout is stable. */
 function limitOf({ system, present, judge: { byHeartbeats: judge } }: Finding): string {

@@ -77,12 +77,16 @@ describe('one node down', () => {
     expect(paceFor(`--places a+b+c@2 ${LOSSY}`)).toEqual([recommended.minMs, 30]);
   });
 
-  it.each([
-    ['--persist lognormal:1:0.7'],
-    ['--persist lognormal:0.1:1 --load 2000'],
-    ['--persist lognormal:2:0.8 --load 100 --no-blocking-writes'],
-  ])('leaves a clean LAN with a good SSD alone: %s', (disk) => {
-    expect(paceFor(`--nodes 3 --latency 0.3 ${disk} ${GUARDED}`)).toEqual([150, 75]);
+  it.each([['--persist lognormal:1:0.7'], ['--persist lognormal:0.1:1 --load 2000']])(
+    'leaves a clean LAN with a good SSD alone: %s',
+    (disk) => {
+      expect(paceFor(`--nodes 3 --latency 0.3 ${disk} ${GUARDED}`)).toEqual([150, 75]);
+    },
+  );
+
+  it.each([13, 100])('only shortens the heartbeat for 2 ms writes, at %i per second', (load) => {
+    const flags = `--nodes 3 --latency 0.3 --persist lognormal:2:0.8 --load ${load} --no-blocking-writes`;
+    expect(paceFor(`${flags} ${GUARDED}`)).toEqual([150, 50]);
   });
 
   it('does not count writes against leases, with which no leader steps down', () => {

@@ -13,7 +13,7 @@ const LEVELS = {
   syncMs: [1, 8, 60],
   slowSyncPercent: [0.0001, 0.01, 1, 20],
   slowSyncMs: [100, 700, 1200, 2500, 9000, 60_000],
-  writesPerSecond: [0.1, 10, 2000],
+  writesPerSecond: [0.1, 10, 50, 2000],
   latencyMs: [0.2, 3, 35, 120],
   latencySigma: [0, 0.3, 0.8],
   loss: [0, 0.001, 0.03, 0.2],
@@ -102,4 +102,15 @@ it('a stated goal lowers only a timeout that misses it, and only feasible advice
     );
   });
   fc.assert(property, { seed: 1, numRuns: 3 * RUNS });
+});
+
+it('a stall that no setting survives leaves a remedy for the other causes in the headline', () => {
+  useSmallSamples(200);
+  const disk = { persist: delay('2+0.1%:1500'), writesPerSecond: 200 };
+  const stall = { stall: delay('60000'), stallsPerDay: 2 };
+  const { headline } = systemAdvice(requestFor('etcd', { ...disk, ...stall }));
+  expect(headline).toMatch(
+    /no setting meets the goals\. To cut .* to 2 per day, raise .* election-timeout 2\d{3} ms/,
+  );
+  expect(systemAdvice(requestFor('etcd', stall)).headline).toMatch(/no setting meets the goals$/);
 });
