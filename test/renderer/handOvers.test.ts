@@ -13,7 +13,8 @@ import { windowPreferencesSchema } from '../../src/shared/contract/preferences';
 import { delayWithTail } from '../../src/shared/delays/delayTail';
 import { withFast, withFlush } from '../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
-import { diagnosisOf } from '../tools/diagnose/findings';
+import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
+import { diagnosisOf, findingsOf as findingsWith, stalled } from '../tools/diagnose/findings';
 import { findingsOf } from '../tools/diagnose/incidents';
 import { click, oneWindow, settle } from './support';
 
@@ -169,4 +170,17 @@ it('Open in Advisor asks the diagnosis’s question, with the period of its obse
   });
   advisor.observe('etcd', 3);
   expect(advisor.request.evidence!.observed).toEqual({ perDay: 3 });
+});
+
+it('Open in Advisor keeps the condition, the cause and the count of a single stall, until a stall is typed', async () => {
+  await live();
+  const advisor = useAdvisorStore();
+  advisor.adopt(diagnosisOf(findingsWith([stalled(3000)])));
+  await settle();
+  expect(windowPreferencesSchema.parse({ advisor: advisor.inputs }).advisor).toEqual(advisor.inputs);
+  const { headline, why } = systemAdvice(advisor.request);
+  expect(headline).toMatch(/^Fix the disk first, and raise the timeouts only if stalls recur: .* 5000 ms/);
+  expect(why.join(' ')).toMatch(/The logs show 1 slow disk sync .*, and 1 election after a stall/);
+  advisor.statePause('etcd', 3000);
+  expect(systemAdvice(advisor.request).headline).toMatch(/^Raise the timeouts/);
 });

@@ -3,6 +3,7 @@ import { unreachable } from '../../shared/basics/errors';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { withLinkDelays } from '../../shared/delays/places';
 import { scaledDelay } from '../../shared/delays/scaledDelay';
+import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import { CAUSES, mainCauses, type CauseName } from '../../shared/predict/causes';
 import type { ClusterDescription } from '../../shared/predict/description';
 import type { ElectionRules } from '../../shared/systems/elections';
@@ -57,10 +58,16 @@ export function causesOf(
   );
 }
 
-/** Returns the causes of a cluster's spurious elections. @param rules default to those of the built-in nodes */
+/**
+ * Returns the causes of a cluster's spurious elections. Empty if the settings have too many without any of them.
+ *
+ * @param rules default to those of the built-in nodes
+ */
 export function causesOfElections(
   cluster: ClusterDescription,
   rules: ElectionRules = stabilityRules(cluster),
 ): readonly CauseName[] {
-  return causesOf(cluster, (varied) => new SpuriousModel(varied).rate(rules).perDay);
+  const perDay = (varied: ClusterDescription): number => new SpuriousModel(varied).rate(rules).perDay;
+  const ideal = CAUSES.reduce((left, cause) => withLess(left, cause, 0), cluster);
+  return perDay(ideal) > DEFAULT_GOAL.spuriousPerDay ? [] : causesOf(cluster, perDay);
 }

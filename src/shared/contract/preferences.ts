@@ -16,7 +16,7 @@ import {
   FAILOVER_GOALS,
   timeoutsSchema,
 } from '../predict/advice';
-import { INPUT_NAMES } from '../predict/evidence';
+import { INPUT_NAMES, loggedPausesSchema } from '../predict/evidence';
 import { trialsCsvSchema } from '../results/export';
 import { targetSchema } from '../results/target';
 import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
@@ -74,6 +74,8 @@ const advisorSchema = z.object({
   observedForMs: z.partialRecord(systemIdSchema, z.number().positive().nullable()).optional(),
   /** Per system, the longest stall that a setting must survive. */
   pausesMs: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
+  /** Per system, what Diagnose found of the stall in `pausesMs`. Null if that stall was typed. */
+  loggedPauses: z.partialRecord(systemIdSchema, loggedPausesSchema.nullable()).optional(),
   goal: adviceGoalSchema,
   /** If true, the cluster on Live takes the place of `form`. */
   followsLive: z.boolean().optional(),

@@ -23,6 +23,17 @@ const observationSchema = z.strictObject({
 });
 export type Observation = z.infer<typeof observationSchema>;
 
+/** What logs show of the pause that a setting must survive. They may be too short for a rate. */
+export const loggedPausesSchema = z.strictObject({
+  /** The stalls that outlast the timeouts of the diagnosed cluster. */
+  stalls: z.int().min(0),
+  /** The elections that followed a stall. */
+  elections: z.int().min(0),
+  /** Whether the longest stall was a slow disk sync. */
+  isSync: z.boolean(),
+});
+export type LoggedPauses = z.infer<typeof loggedPausesSchema>;
+
 export const evidenceSchema = z.strictObject({
   /** The source of each input. An input that is not listed counts as assumed. */
   sources: z.partialRecord(z.enum(INPUT_NAMES), z.enum(SOURCES)),
@@ -30,6 +41,7 @@ export const evidenceSchema = z.strictObject({
   /** Set if most of the measured stalls were slow disk syncs. */
   stallsAreSyncs: z.literal(true).optional(),
   observed: observationSchema.optional(),
+  loggedPauses: loggedPausesSchema.optional(),
   /** The longest episode of slow or lost pings on any link. */
   episode: episodeSchema.optional(),
   /** The part of an entered latency that is assumed, if the user gave only the median or only the p99. */

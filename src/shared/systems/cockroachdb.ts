@@ -89,6 +89,7 @@ export const cockroachdb = defineSystem<CockroachKeys>({
       `heartbeat ${heartbeatMs} ms${mark('COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL')}`,
       `${jitterTicks} jitter ticks${mark('COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS')} of ${tickMs} ms${mark('COCKROACH_RAFT_TICK_INTERVAL')}`,
     ].join(', '),
+  derived: ({ supportMs }) => `grace period ${supportMs} ms`,
   notes: [
     'This applies to 25.2 and later, which have leader leases. Earlier versions used Raft’s own election timeout, and clients also waited for a 6 s lease.',
     'These variables are meant for CockroachDB’s developers: test before relying on them, and use the same values on every node.',

@@ -1,3 +1,4 @@
+import { inSeries } from '../basics/format';
 import type { Guideline } from './guideline';
 import type { KeysInText } from './keysInText';
 
@@ -6,7 +7,8 @@ export interface EtcdTiming {
   readonly electionTimeoutMs: number;
 }
 
-type Option = 'heartbeat-interval' | 'election-timeout' | 'pre-vote';
+const OPTIONS = ['heartbeat-interval', 'election-timeout', 'pre-vote'] as const;
+type Option = (typeof OPTIONS)[number];
 export type Options = readonly (readonly [name: Option, value: number | boolean])[];
 
 /** A way to run etcd: a distribution, or one of etcd's configuration syntaxes. Omitted fields follow plain etcd. */
@@ -208,17 +210,16 @@ export const FLAGS: Deployment = {
 
 const GO_FIELDS = { 'heartbeat-interval': 'TickMs', 'election-timeout': 'ElectionMs', 'pre-vote': 'PreVote' };
 
-/**
- * Configuration syntaxes of plain etcd. Output keeps the user's syntax, because etcd rejects an option set as both a
- * flag and a variable, and ignores both if it has a configuration file.
- */
-const SYNTAXES: readonly Deployment[] = [
+const AS_FLAGS: readonly Deployment[] = [
   {
     sign: /^[ \t]*- ["']?--[a-z]/m,
     place: 'the command of the etcd container',
     write: lines((name, value) => `- --${name}=${value}`),
   },
   FLAGS,
+];
+
+const AS_VARIABLES: readonly Deployment[] = [
   {
     sign: /name: ["']?ETCD_/,
     place: 'the env list of the etcd container (extraEnvVars in Helm values)',
@@ -245,6 +246,15 @@ const SYNTAXES: readonly Deployment[] = [
     write: lines((name, value) => `export ${variable(name)}=${value}`),
   },
   { sign: /\bETCD_[A-Z]/, place: 'the environment of etcd', write: environment },
+];
+
+/**
+ * Configuration syntaxes of plain etcd. Output keeps the user's syntax, because etcd rejects an option set as both a
+ * flag and a variable, and ignores both if it has a configuration file.
+ */
+const SYNTAXES: readonly Deployment[] = [
+  ...AS_FLAGS,
+  ...AS_VARIABLES,
   {
     sign: /\betcd_(?:election_timeout|heartbeat_interval):/,
     keepsPreVote: true,
@@ -282,13 +292,47 @@ export function deploymentIn(given: KeysInText): Deployment {
   return deployment;
 }
 
+const among = (all: readonly Deployment[], text: string) => all.find(({ sign }) => sign.test(text));
+
+const linesWith = (pattern: RegExp, text: string): string =>
+  text
+    .split('\n')
+    .filter((line) => pattern.test(line))
+    .join('\n');
+
 function matchingDeployment({ text, active, isLog }: KeysInText): Deployment {
-  const among = (all: readonly Deployment[], part: string) => all.find(({ sign }) => sign.test(part));
-  const timingLines = active.split('\n').filter((line) => TIMING.test(line));
-  return (
-    among(DISTRIBUTIONS, text) ??
-    among(SYNTAXES, timingLines.join('\n')) ??
-    (isLog ? undefined : among(SYNTAXES, active)) ??
-    FLAGS
-  );
+  const distribution = among(DISTRIBUTIONS, text);
+  if (distribution !== undefined) return distribution;
+  const syntax =
+    among(SYNTAXES, linesWith(TIMING, active)) ?? (isLog ? undefined : among(SYNTAXES, active)) ?? FLAGS;
+  return [...AS_FLAGS, ...AS_VARIABLES].includes(syntax) ? withOwnForms(syntax, active) : syntax;
+}
+
+/** Returns a syntax that writes each option as the flag or the variable that sets it in `text`, and others as `usual`. */
+function withOwnForms(usual: Deployment, text: string): Deployment {
+  const formOf = (name: Option): Deployment => {
+    const flags = linesWith(new RegExp(String.raw`(?<![\w-])--?${name}\b`), text);
+    if (flags !== '') return among(AS_FLAGS, flags) ?? FLAGS;
+    return (
+      among(AS_VARIABLES, linesWith(new RegExp(String.raw`(?<![\w$]|\$\{)${variable(name)}\b`), text)) ??
+      usual
+    );
+  };
+  const byName = new Map(OPTIONS.map((name) => [name, formOf(name)]));
+  const forms = [...new Set(byName.values())];
+  if (forms.length === 1) return forms[0] ?? usual;
+  return {
+    ...usual,
+    place: inSeries([...new Set(forms.map(({ place }) => place))]),
+    write: (options, profile) =>
+      forms
+        .map((form) =>
+          form.write(
+            options.filter(([name]) => byName.get(name) === form),
+            profile,
+          ),
+        )
+        .filter((part) => part !== '')
+        .join('\n'),
+  };
 }

@@ -1,5 +1,5 @@
 import { MAX_TIMEOUT_MS } from '../cluster/settings';
-import { exactly, type ElectionRules } from './elections';
+import { exactly, waitQuantile, type ElectionRules } from './elections';
 import type { KeysInText } from './keysInText';
 import { defineSystem, type SystemDefinition } from './system';
 import {
@@ -131,6 +131,12 @@ export const hashicorpRaft = defineSystem<HashicorpKeys>({
       electionTimeoutMs: heartbeatTimeoutMs,
       leaderLeaseTimeoutMs: Math.max(SHORTEST_TIMEOUT_MS, Math.floor(heartbeatTimeoutMs * LEASE_SHARE)),
     };
+  },
+  withLease({ follower, candidate }, leaderLeaseTimeoutMs) {
+    const heartbeatTimeoutMs = waitQuantile(follower, 0);
+    return leaderLeaseTimeoutMs > heartbeatTimeoutMs
+      ? null
+      : { heartbeatTimeoutMs, electionTimeoutMs: waitQuantile(candidate, 0), leaderLeaseTimeoutMs };
   },
   parse(numberAt) {
     const keys = {

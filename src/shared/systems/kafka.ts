@@ -93,6 +93,7 @@ export const kafka = defineSystem<KafkaKeys>({
   }),
   inShort: ({ fetchTimeoutMs, electionTimeoutMs }, mark) =>
     `fetch.timeout.ms ${fetchTimeoutMs}${mark('controller.quorum.fetch.timeout.ms')}, election.timeout.ms ${electionTimeoutMs}${mark('controller.quorum.election.timeout.ms')}`,
+  derived: ({ electionTimeoutMs }) => `election.backoff.max.ms ${electionTimeoutMs}`,
   notes: [
     'The first timeout is not randomised: controllers differ only in when they last fetched, by up to 500 ms. Since 4.0, each refuses pre-votes until its own timeout has expired (KIP-996), so the one that completes a majority decides.',
     'An idle fetch takes 500 ms, which is not configurable; a fetch timeout under 1000 ms would depose healthy leaders (KIP-1236).',

@@ -40,6 +40,8 @@ export interface RaftSystem {
   readonly installed: SystemSetting;
   /** Returns the valid setting closest to the wanted timing. */
   nearest(wanted: WantedTiming): SystemSetting;
+  /** Returns a setting with only the leader's lease changed. Null if the system has no such option, or refuses the value. */
+  withLease(setting: SystemSetting, leaseMs: number): SystemSetting | null;
   /**
    * Parses a configuration text, or returns why it is invalid. Omitted options take the system's defaults.
    *
@@ -78,6 +80,8 @@ export interface Configuration {
 export interface SystemSetting {
   /** One-line summary: "election-timeout 1000 ms, heartbeat-interval 100 ms". */
   readonly inShort: string;
+  /** The options in `text` that follow from those in `inShort`, in the same form. Undefined if there are none. */
+  readonly derived?: string;
   /** The setting in the system's own configuration syntax, ready to paste. */
   readonly text: string;
   readonly elections: ElectionRules;
@@ -104,7 +108,14 @@ export interface SystemDefinition<Keys>
     KeySyntax,
     Omit<
       RaftSystem,
-      'syntax' | 'timingKeys' | 'installed' | 'nearest' | 'configuration' | 'read' | 'guidelines'
+      | 'syntax'
+      | 'timingKeys'
+      | 'installed'
+      | 'nearest'
+      | 'withLease'
+      | 'configuration'
+      | 'read'
+      | 'guidelines'
     > {
   readonly guidelines?: readonly Guideline[];
   readonly defaultKeys: Keys;
@@ -120,6 +131,9 @@ export interface SystemDefinition<Keys>
    */
   reliesOn?(keys: Keys): string | null;
   inShort(keys: Keys, mark: Mark): string;
+  derived?(keys: Keys): string;
+  /** Returns the values with another time for which a leader waits for a majority, or null if that is not accepted. */
+  withLease?(rules: ElectionRules, leaseMs: number): Keys | null;
   /** Returns why the model does not apply to a configuration (given without comments), or null if it does. */
   whyNot?(text: string): string | null;
   variant?(given: KeysInText): Variant<Keys>;
@@ -145,6 +159,15 @@ export function crashCaveat(system: RaftSystem): string[] {
         `The timeout sets the downtime only after a ${timedFailureOf(system)}: ${system.name} notices a crashed process at once.`,
       ]
     : [];
+}
+
+/** Lists a new setting's timing values, with those that follow from them if they change too. */
+export function valuesInWords({ inShort, derived }: SystemSetting, present: SystemSetting): string {
+  return derived === undefined || derived === present.derived ? inShort : `${inShort}, ${derived}`;
+}
+
+export function addsPreVote(setting: SystemSetting, present: SystemSetting): boolean {
+  return setting.elections.preVote && !present.elections.preVote;
 }
 
 export function notValidated(name: string): string {
@@ -194,6 +217,10 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     timingKeys: timingKeysOf(definition),
     installed: settingOf(definition, definition.defaultKeys),
     nearest: (wanted) => settingOf(definition, definition.nearest(withoutRoundingErrors(wanted))),
+    withLease({ elections }, leaseMs) {
+      const keys = definition.withLease?.(elections, leaseMs) ?? null;
+      return keys === null ? null : settingOf(definition, keys);
+    },
     configuration,
     read(text) {
       const read = configuration(text);
@@ -225,6 +252,7 @@ function settingOf<Keys>(
   const elections = definition.elections(keys);
   return {
     inShort: definition.inShort(keys, mark),
+    ...(definition.derived && { derived: definition.derived(keys) }),
     text: definition.text(keys),
     elections,
     timing: nearestTiming(elections),

@@ -185,6 +185,7 @@ const definitionOf = ({
       ...(preVote ? [] : ['no prevote']),
     ].join(', ');
   },
+  derived: ({ leaseMs }) => `leader lease ${leaseMs} ms`,
   notes: [
     'The minimum is one tick above the election timeout. By default they are equal, and stores ignore votes until they have counted all their ticks, so one failover in ten takes longer.',
     'Both ends of the range are configurable, in whole ticks. Each region ticks separately, so short ticks cost CPU time on stores with many regions.',

@@ -7,7 +7,15 @@ import {
 } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
 import { excessPerDay } from '../../lab/predict/demands';
-import { candidatesFor, DEFAULT_SHAPE, OTHER_SHAPES, timeoutOf } from './candidates';
+import {
+  candidatesFor,
+  DEFAULT_SHAPE,
+  leaseOf,
+  longerLeases,
+  OTHER_SHAPES,
+  scaledSetting,
+  timeoutOf,
+} from './candidates';
 import type { SystemJudge } from './systemJudge';
 
 /** Factor by which the model may misestimate the rate of spurious elections. */
@@ -15,8 +23,9 @@ const MODEL_ERROR = 2;
 
 /**
  * Chooses the setting to recommend. Keeps the current setting unless it fails a goal, or its timeout is under a second
- * and unproven. Otherwise returns the shortest timeout that is stable with headroom and not below the current one, nor
- * below the default if the current one is under a second. It goes lower only as far as a stated downtime goal requires.
+ * and unproven. Raises only the leader's lease if that suffices, as it costs no downtime after a crash. Otherwise
+ * returns the shortest timeout that is stable with headroom and not below the current one, nor below the default if the
+ * current one is under a second. It goes lower only as far as a stated downtime goal requires.
  * A new setting with an unclear goal is taken only if none is confirmed. If all fail, returns the longest timeout that
  * the downtime goal allows, or the current setting.
  */
@@ -32,6 +41,8 @@ export function bestSetting(system: RaftSystem, present: SystemSetting, judge: S
   const { p99DowntimeMs, splitVotes, heartbeatsPerSecond } = judge.goal;
   const hasOtherGoals = [p99DowntimeMs, splitVotes, heartbeatsPerSecond].some(Number.isFinite);
   const needsHeadroom = !judge.isStable(present);
+  const withLease = needsHeadroom && !isShort ? sufficientLease(system, present, judge) : undefined;
+  if (withLease !== undefined) return withLease;
   let unconfirmed: SystemSetting | undefined;
   for (const shape of [DEFAULT_SHAPE, ...(hasOtherGoals ? OTHER_SHAPES : [])]) {
     const shaped = candidatesFor(system, present, shape);
@@ -110,13 +121,32 @@ function stableWithHeadroomMs(
   judge: SystemJudge,
 ): number {
   const stable = candidates.find(
-    (setting) =>
-      HEADROOM * timeoutOf(setting) >= floorMs / HEADROOM &&
-      judge.survivesPause(setting) &&
-      MODEL_ERROR * judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay &&
-      judge.survivesFailureCases(setting),
+    (setting) => HEADROOM * timeoutOf(setting) >= floorMs / HEADROOM && isSafelyStable(setting, judge),
   );
   return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);
+}
+
+/** Returns the present setting with `HEADROOM` times the shortest safely stable lease, if that meets every goal. */
+function sufficientLease(
+  system: RaftSystem,
+  present: SystemSetting,
+  judge: SystemJudge,
+): SystemSetting | undefined {
+  const leases = longerLeases(system, present);
+  const stable = leases.find((setting) => isSafelyStable(setting, judge));
+  if (stable === undefined) return undefined;
+  // The system's usual share of the timeout also covers the longest of its random heartbeat intervals.
+  const leastMs = Math.max(HEADROOM * leaseOf(stable), leaseOf(scaledSetting(system, present, 1)));
+  const chosen = leases.find((setting) => leaseOf(setting) >= leastMs);
+  return chosen && isConfirmed(chosen, judge) ? chosen : undefined;
+}
+
+function isSafelyStable(setting: SystemSetting, judge: SystemJudge): boolean {
+  return (
+    judge.survivesPause(setting) &&
+    MODEL_ERROR * judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay &&
+    judge.survivesFailureCases(setting)
+  );
 }
 
 /**

@@ -1,4 +1,4 @@
-import { configuredTimeoutMs, waitQuantile } from '../../shared/systems/elections';
+import { configuredTimeoutMs, SHORTEST_USUAL_TIMEOUT_MS, waitQuantile } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting, WantedTiming } from '../../shared/systems/system';
 import { whyNotModelled, whyNotRunnable } from '../../shared/systems/timingLimits';
 import { roundBetween } from '../../shared/basics/roundNumbers';
@@ -26,6 +26,19 @@ export const OTHER_SHAPES: readonly Shape[] = [
 ];
 
 export const timeoutOf = ({ elections }: SystemSetting): number => configuredTimeoutMs(elections);
+
+/** Returns the time for which a leader waits for a majority before it steps down, or Infinity. */
+export const leaseOf = ({ elections: { stepsDown } }: SystemSetting): number =>
+  stepsDown === null ? Infinity : waitQuantile(stepsDown, 0);
+
+/** Returns the settings that differ from this one only in a longer lease, ascending. The longest equals the timeout. */
+export function longerLeases(system: RaftSystem, present: SystemSetting): readonly SystemSetting[] {
+  const [leaseMs, timeoutMs] = [leaseOf(present), timeoutOf(present)];
+  const roundMs = FACTORS.map((factor) => Math.round(factor * SHORTEST_USUAL_TIMEOUT_MS));
+  return [...roundMs.filter((ms) => ms < timeoutMs), timeoutMs]
+    .filter((ms) => ms > leaseMs)
+    .flatMap((ms) => system.withLease(present, ms) ?? []);
+}
 
 export function wantedFor({
   elections: { follower, heartbeatMs, readLeaseMs },

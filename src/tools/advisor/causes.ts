@@ -90,7 +90,9 @@ export function modeledCause(names: readonly CauseName[], request: Inputs): Caus
 
 function foundCause(names: readonly [CauseName, ...CauseName[]], { evidence }: Inputs, proviso = ''): Cause {
   const asSeen = (name: CauseName): CauseName =>
-    name === 'stalls' && evidence?.stallsAreSyncs === true ? 'disk' : name;
+    name === 'stalls' && (evidence?.stallsAreSyncs ?? evidence?.loggedPauses?.isSync) === true
+      ? 'disk'
+      : name;
   const first = asSeen(names[0]);
   const all = [...new Set(names.map((name) => MODELED[asSeen(name)].what))];
   return {

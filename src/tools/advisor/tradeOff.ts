@@ -10,6 +10,7 @@ import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
 import { unstatedTraits } from '../../shared/predict/unstatedTraits';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
+import { addsPreVote } from '../../shared/systems/system';
 import { FINE } from '../../lab/predict/rangeSample';
 import { RangeSearch } from '../../lab/predict/rangeSearch';
 import { rangeModel } from '../../lab/predict/recommendRange';
@@ -50,7 +51,7 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
     isCurrentAssumed: isAssumed,
     line,
     unstable: unstablePart(line, judge.goal, instabilitiesOf),
-    addsPreVote: scaledSetting(system, setting, 1).elections.preVote && !present.setting.elections.preVote,
+    addsPreVote: addsPreVote(scaledSetting(system, setting, 1), present.setting),
     unprovenBelowMs: Math.min(SHORTEST_USUAL_TIMEOUT_MS, timeoutOf(system.installed), provenMs),
   };
 }

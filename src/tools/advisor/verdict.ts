@@ -6,6 +6,7 @@ import {
   interval,
   percent,
   perDay,
+  plural,
   rangeInWords,
   threeDigits,
 } from '../../shared/basics/format';
@@ -25,11 +26,18 @@ import {
 } from '../../shared/predict/failureCase';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { variableInWords } from '../../shared/systems/origin';
-import { crashCaveat, timedFailureOf, type SystemSetting } from '../../shared/systems/system';
+import {
+  addsPreVote,
+  crashCaveat,
+  timedFailureOf,
+  valuesInWords,
+  type SystemSetting,
+} from '../../shared/systems/system';
 import { partialRemedy } from './bestSetting';
-import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
+import { candidatesFor, DEFAULT_SHAPE, leaseOf, timeoutOf } from './candidates';
 import { mainCause, modeledCause, SAME_SETTINGS } from './causes';
 import { namesOf } from './configuration/mixedSettings';
+import { isOnlyIfStallsRecur } from './recurrence';
 import { slowDiskWarning } from './slowDisk';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
 
@@ -40,6 +48,9 @@ type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'> & {
 
 /** Multiple of the default timeout beyond which raising the timeout is recommended only as a stopgap. */
 export const STOPGAP_FACTOR = 10;
+
+const WHY_PRE_VOTE =
+  'The figures include PreVote. It keeps a member that was cut off from deposing the leader when it returns, and fewer failovers lose a term.';
 
 export function verdictOf(finding: Finding): Explained {
   const { verdict, headline, why } = withDifferences(explain(finding), finding);
@@ -93,7 +104,8 @@ function explain(finding: Finding): Explained {
   if (!finding.advised.point.feasible) return infeasible(finding);
   if (finding.advised.setting.text === finding.present.setting.text) return kept(finding);
   const change = changed(finding);
-  return { ...change, why: [...change.why, ...undecided(finding, 'the recommended settings')] };
+  const onPreVote = addsPreVote(finding.advised.setting, finding.present.setting) ? [WHY_PRE_VOTE] : [];
+  return { ...change, why: [...change.why, ...onPreVote, ...undecided(finding, 'the recommended settings')] };
 }
 
 /** Describes the check of the advised setting, the only part of the advice that follows the seed. */
@@ -182,7 +194,7 @@ function changed(finding: Finding): Explained {
   const pause = `the leader survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
   const downtime = `the p99 downtime after a ${timedFailureOf(system)} ${changeInWords(from.p99DowntimeMs, to.p99DowntimeMs)}`;
   const problems = problemsOf(finding);
-  const values = advised.setting.inShort;
+  const values = optionsInWords(advised.setting, present.setting);
   const growth = timeoutOf(advised.setting) / timeoutOf(present.setting);
   if (growth < 1) {
     const why = [
@@ -198,18 +210,9 @@ function changed(finding: Finding): Explained {
     };
   }
   if (growth === 1) {
-    const enables = advised.setting.elections.preVote && !present.setting.elections.preVote;
-    const headline = finding.mixed
-      ? SAME_SETTINGS
-      : `Keep the election timeout, and ${enables ? 'enable PreVote' : 'adjust the other settings'}`;
     const gain = to.survivesPauseMs > from.survivesPauseMs ? `${pause}, and ` : '';
     const why = [...problems, `With the recommended settings ${gain}${downtime}.`];
-    return {
-      verdict: 'adjust',
-      headline: `${headline}: ${values}`,
-      why,
-      onlyEqualises: finding.mixed !== undefined,
-    };
+    return adjusted(finding, why);
   }
   const isSlower = (to.p99DowntimeMs ?? Infinity) > (from.p99DowntimeMs ?? Infinity);
   const why = [
@@ -217,19 +220,53 @@ function changed(finding: Finding): Explained {
     `With the recommended settings ${pause}.`,
     `${isSlower ? 'The cost:' : 'Also,'} ${downtime}.`,
   ];
-  const { verdict, headline, assumption } = mainCause(finding);
+  const { verdict, headline } = mainCause(finding);
+  if (isOnlyIfStallsRecur({ request: judge.request, present, advised }))
+    return { verdict, headline: `${headline}, and raise the timeouts only if stalls recur: ${values}`, why };
   if (
     judge.isStable(present.setting) ||
     verdict === 'relax-goals' ||
     timeoutOf(advised.setting) <= STOPGAP_FACTOR * timeoutOf(system.installed)
   ) {
-    const proviso =
-      assumption === undefined || hasOtherReason(finding) ? '' : `, if your cluster has ${assumption}`;
-    const cured = onlyInstability(finding);
-    const aim = cured === undefined ? '' : `, to keep a stable leader even ${failureCasesInWords([cured])}`;
-    return { verdict: 'raise', headline: `Raise the timeouts to ${values}${aim}${proviso}`, why };
+    const options = optionsInWords(advised.setting, present.setting, aimOf(finding));
+    return { verdict: 'raise', headline: `Raise the timeouts to ${options}`, why };
   }
   return { verdict, headline: `${headline}, and raise the timeouts until then: ${values}`, why };
+}
+
+/** Returns the failure case and the assumption that a longer timeout or lease is for, as clauses; '' without either. */
+function aimOf(finding: Finding): string {
+  const { assumption } = mainCause(finding);
+  const cured = onlyInstability(finding);
+  const aim = cured === undefined ? '' : `, to keep a stable leader even ${failureCasesInWords([cured])}`;
+  return assumption === undefined || hasOtherReason(finding)
+    ? aim
+    : `${aim}, if your cluster has ${assumption}`;
+}
+
+/** Words a change that keeps the election timeout. */
+function adjusted(finding: Finding, why: readonly string[]): Explained {
+  const { system, mixed } = finding;
+  const [from, to] = [finding.present.setting, finding.advised.setting];
+  if (mixed !== undefined)
+    return {
+      verdict: 'adjust',
+      headline: `${SAME_SETTINGS}: ${optionsInWords(to, from)}`,
+      why,
+      onlyEqualises: true,
+    };
+  const values = valuesInWords(to, from);
+  if (leaseOf(to) > leaseOf(from) && system.withLease(from, leaseOf(to))?.text === to.text) {
+    const cost = `A leader that is cut off then steps down after ${duration(leaseOf(to))} instead of ${duration(leaseOf(from))}.`;
+    const { verdict, headline } = mainCause(finding);
+    const isStopgap = verdict !== 'relax-goals' && leaseOf(to) > STOPGAP_FACTOR * leaseOf(system.installed);
+    const words: Omit<Explained, 'why'> = isStopgap
+      ? { verdict, headline: `${headline}, and raise only the lease until then: ${values}` }
+      : { verdict: 'adjust', headline: `Raise only the lease: ${values}${aimOf(finding)}` };
+    return { ...words, why: [...why, cost] };
+  }
+  const others = addsPreVote(to, from) ? 'enable PreVote' : 'adjust the other settings';
+  return { verdict: 'adjust', headline: `Keep the election timeout, and ${others}: ${values}`, why };
 }
 
 function changeInWords(fromMs: number | null, toMs: number | null): string {
@@ -286,18 +323,15 @@ function infeasible(finding: Finding): Explained {
   );
   return {
     verdict,
-    headline: `${unmet}. To cut spurious elections from ${from} to ${to}, raise the timeouts to ${valuesOf(partial, present.setting)}`,
+    headline: `${unmet}. To cut spurious elections from ${from} to ${to}, raise the timeouts to ${optionsInWords(partial, present.setting)}`,
     why,
   };
 }
 
-/** Lists a new setting's values, and PreVote if the setting turns that on. */
-function valuesOf(setting: SystemSetting, present: SystemSetting): string {
-  return `${setting.inShort}${addsPreVote(setting, present) ? ', and turn on PreVote' : ''}`;
+/** Lists a new setting's values, followed by `aim`, and then PreVote if the setting turns that on. */
+function optionsInWords(setting: SystemSetting, present: SystemSetting, aim = ''): string {
+  return `${valuesInWords(setting, present)}${aim}${addsPreVote(setting, present) ? ', and turn on PreVote' : ''}`;
 }
-
-const addsPreVote = (setting: SystemSetting, present: SystemSetting): boolean =>
-  setting.elections.preVote && !present.elections.preVote;
 
 /** Describes the downtime at the shortest stable timeout, or reports that no timeout is stable. */
 function limitOf({ system, present, judge: { byHeartbeats: judge } }: Finding): string {
@@ -329,6 +363,18 @@ function relianceOnAppends({ judge, present: { setting } }: Finding, subject: st
   ];
 }
 
+/** Returns what Diagnose found of the stall to survive: how often it struck, and its remedy. */
+function inLogs(finding: Finding): string[] {
+  const { evidence, goal } = finding.judge.request;
+  const logged = evidence?.loggedPauses;
+  if (logged === undefined || logged.stalls === 0) return [];
+  const stalls = plural(logged.stalls, logged.isSync && logged.stalls === 1 ? 'slow disk sync' : 'stall');
+  const counts = `The logs show ${stalls} that the timeouts did not outlast, and ${plural(logged.elections, 'election')} after a stall.`;
+  // A rate above the goal has a sentence on its cause already.
+  const isRare = finding.present.point.outlook.spurious.perDay <= goal.spuriousPerDay;
+  return isRare ? [counts, mainCause(finding).remedy] : [counts];
+}
+
 function problemsOf(finding: Finding): readonly string[] {
   const { present, isAssumed, judge } = finding;
   const { goal, request } = judge;
@@ -351,7 +397,10 @@ function problemsOf(finding: Finding): readonly string[] {
     ...relianceOnAppends(finding, subject),
     ...(judge.survivesPause(present.setting)
       ? []
-      : [`With ${subject}, a stall of ${duration(judge.pauseMs)} can cause an election.`]),
+      : [
+          `With ${subject}, a stall of ${duration(judge.pauseMs)} can cause an election.`,
+          ...inLogs(finding),
+        ]),
     ...(missed.includes('spuriousPerDay')
       ? [
           `Spurious elections with ${subject}: ${rate}. The limit is ${threeDigits(goal.spuriousPerDay)} per day.`,

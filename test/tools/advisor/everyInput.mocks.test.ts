@@ -41,7 +41,7 @@ const INPUTS: Readonly<Record<string, readonly Case[]>> = {
   latency: [['--latency 20'], ['--latency uniform:10:30']],
   jitter: [['--jitter 5', '--latency 10']],
   persist: [['--persist 20']],
-  writeRate: [['--write-rate 100', '--persist lognormal:100:2']],
+  writeRate: [['--write-rate 100', '--persist 2+0.001%:60000']],
   loss: [['--loss 5%']],
   stallsPerDay: [['--stalls-per-day 1000', '--stall exponential:5000']],
   stall: [['--stall 60000'], ['--stall 60000', '--stalls-per-day 0']],

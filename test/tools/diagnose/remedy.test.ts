@@ -24,6 +24,7 @@ describe('a longer timeout', () => {
     expect(change?.steps.at(-1)).toBe('--heartbeat-interval=500 --election-timeout=5000 --pre-vote=true');
     expect(advice?.request.evidence).toEqual({
       sources: expect.objectContaining({ stallRate: 'assumed' }) as object,
+      loggedPauses: { stalls: 1, elections: 1, isSync: true },
     });
     expect(notes.join()).toContain('no daily rate');
   });

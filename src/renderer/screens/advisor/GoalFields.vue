@@ -90,7 +90,7 @@ const heartbeats = computed({
       :max="MAX_TIMEOUT_MS"
       :step="100"
       tip="A pause of the leader that must not cause an election, however rare it is. Diagnose fills in the longest one in your logs."
-      @enter="advisor.pausesMs = { ...advisor.pausesMs, [system]: $event }"
+      @enter="advisor.statePause(system, $event)"
     />
   </div>
 </template>

@@ -23,6 +23,7 @@ export function diagnosedInputs({ remedy: { advice } }: Diagnosis, present: Inpu
     observed: { ...present.observed, [system]: request.evidence?.observed?.perDay ?? null },
     observedForMs: { ...present.observedForMs, [system]: request.evidence?.observed?.forMs ?? null },
     pausesMs: { ...present.pausesMs, [system]: request.pauseMs ?? null },
+    loggedPauses: { ...present.loggedPauses, [system]: request.evidence?.loggedPauses ?? null },
   };
 }
 

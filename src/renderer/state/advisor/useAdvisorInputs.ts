@@ -8,6 +8,7 @@ import {
   type AdviceRequest,
   type FailoverGoal,
 } from '../../../shared/predict/advice';
+import type { LoggedPauses } from '../../../shared/predict/evidence';
 import { networkRemarks, timingRemarks } from '../../../shared/predict/liveCluster';
 import type { SystemId } from '../../../shared/systems';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -41,6 +42,8 @@ export function useAdvisorInputs() {
   const observedForMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
   /** The longest stall that a setting must survive, ms, per system; null if not entered. */
   const pausesMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
+  /** What Diagnose found of the stall in `pausesMs`, per system; null if the user typed that stall. */
+  const loggedPauses = shallowRef<Partial<Record<SystemId, LoggedPauses | null>>>({});
   const inputs = computed<Inputs>({
     get: () => ({
       system: system.value,
@@ -52,6 +55,7 @@ export function useAdvisorInputs() {
       observed: observed.value,
       observedForMs: observedForMs.value,
       pausesMs: pausesMs.value,
+      loggedPauses: loggedPauses.value,
     }),
     set: (given) => {
       system.value = given.system ?? null;
@@ -63,6 +67,7 @@ export function useAdvisorInputs() {
       observed.value = given.observed ?? {};
       observedForMs.value = given.observedForMs ?? {};
       pausesMs.value = given.pausesMs ?? {};
+      loggedPauses.value = given.loggedPauses ?? {};
     },
   });
   const defaults = inputs.value;
@@ -154,6 +159,12 @@ export function useAdvisorInputs() {
     observedForMs.value = { ...observedForMs.value, [id]: null };
   }
 
+  /** Sets the stall that a setting must survive, or removes it if `ms` is null. */
+  function statePause(id: SystemId, ms: number | null): void {
+    pausesMs.value = { ...pausesMs.value, [id]: ms };
+    loggedPauses.value = { ...loggedPauses.value, [id]: null };
+  }
+
   const request = computed<AdviceRequest>(() => {
     const common = { ...goalsWith(liveTarget.value), seed: SEED };
     const id = system.value;
@@ -165,9 +176,15 @@ export function useAdvisorInputs() {
     const perDay = observed.value[id] ?? null;
     const forMs = observedForMs.value[id] ?? null;
     const observation = perDay === null ? undefined : { perDay, ...(forMs !== null && { forMs }) };
+    const logged = loggedPauses.value[id];
+    const { environment, evidence } = inputsOf(
+      { ...withTraits(form.value, {}), clientLoadPerSecond: 0 },
+      observation,
+    );
     return {
       ...common,
-      ...inputsOf({ ...withTraits(form.value, {}), clientLoadPerSecond: 0 }, observation),
+      environment,
+      evidence: { ...evidence, ...(logged && { loggedPauses: logged }) },
       system: id,
       ...(pauseMs !== null && { pauseMs }),
       ...(present.trim() !== '' && { present }),
@@ -183,6 +200,7 @@ export function useAdvisorInputs() {
     observed,
     observe,
     pausesMs,
+    statePause,
     presentKeys,
     form,
     followsLive,

@@ -5,8 +5,9 @@ import type { Findings } from '../../../shared/diagnosis/findings';
 import { lacksLogs } from '../../../shared/diagnosis/words';
 import { DEFAULT_GOAL, HEADROOM } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, resolveInputs, type AdviceInputs } from '../../../shared/predict/adviceInputs';
-import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
+import { MAX_ELECTIONS_PER_DAY, type LoggedPauses } from '../../../shared/predict/evidence';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
+import { survivesPauseMs } from '../../../lab/predict/stallModel';
 import { timeoutOf } from '../../advisor/candidates';
 import { observedRange } from '../../advisor/observation';
 import { systemAdvice } from '../../advisor/systemAdvice';
@@ -47,10 +48,8 @@ export function askAdvisor(situation: Situation): Answer {
   return { advice: adviceFor(situation, {}), hasMeasurements: false, overruled: advice };
 }
 
-function adviceFor(
-  { findings, nodes, configuration, stalls }: Situation,
-  inputs: AdviceInputs,
-): SystemAdvice {
+function adviceFor(situation: Situation, inputs: AdviceInputs): SystemAdvice {
+  const { findings, nodes, configuration, stalls } = situation;
   const { conditions, evidence } = resolveInputs(inputs, ASSUMED_CONDITIONS);
   const pauseMs = pauseToSurviveMs(stalls);
   return systemAdvice({
@@ -59,10 +58,16 @@ function adviceFor(
     goal: DEFAULT_GOAL,
     statedGoals: [],
     environment: { nodes, ...conditions, preVote: true, checkQuorum: true },
-    evidence,
+    evidence: { ...evidence, ...(pauseMs > 0 && { loggedPauses: pausesIn(situation) }) },
     ...(pauseMs > 0 && { pauseMs }),
     seed: 1,
   });
+}
+
+function pausesIn({ findings, configuration: { setting, mixed }, stalls }: Situation): LoggedPauses {
+  const survivedMs = survivesPauseMs((mixed?.weakest ?? setting).elections);
+  const outlasting = findings.stalls.filter(({ ms }) => ms > survivedMs).sort((a, b) => b.ms - a.ms);
+  return { stalls: outlasting.length, elections: stalls.all.length, isSync: outlasting[0]?.kind === 'disk' };
 }
 
 /**

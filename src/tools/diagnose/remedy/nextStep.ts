@@ -8,6 +8,7 @@ import type {
 import type { Cause, Election, Findings } from '../../../shared/diagnosis/findings';
 import { incidentsOf, isHandover, lacksMajority, lastingComplaint } from '../../../shared/diagnosis/words';
 import { SYSTEMS } from '../../../shared/systems';
+import { addsPreVote, valuesInWords } from '../../../shared/systems/system';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { downRemedy, NO_MAJORITY, stallAdvice } from '../diagnosis/checks';
 import { ANY_FAULT } from '../diagnosis/verdict';
@@ -185,14 +186,17 @@ function shareOf(part: number, total: number, all?: 'any'): string {
 }
 
 function changeInWords(current: RatedSetting, { setting }: RatedSetting): string {
-  const parts = setting.inShort.split(', ').filter((part) => !part.startsWith('no pre-vote'));
-  if (setting.elections.preVote && !current.setting.elections.preVote) parts.push('PreVote');
+  const parts = valuesInWords(setting, current.setting)
+    .split(', ')
+    .filter((part) => !part.startsWith('no pre-vote'));
+  if (addsPreVote(setting, current.setting)) parts.push('PreVote');
   return inSeries(parts);
 }
 
 function costOf(current: CurrentSetting, change: RatedSetting): string {
   const [from, to] = [current.crashDowntimeMs.p50, change.crashDowntimeMs.p50];
   if (from === null || to === null) return '';
+  if (from === to) return '; a real crash would cost no more';
   const than = current.source === 'assumed' ? ' than with the assumed settings' : '';
   return `; a real crash would cost about ${duration(Math.abs(to - from), 'rough')} ${to < from ? 'less' : 'more'}${than}`;
 }

@@ -14,6 +14,7 @@ import { incidentsOf } from '../../../shared/diagnosis/words';
 import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
 import type { JudgedSetting } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
+import { isOnlyIfStallsRecur } from '../../advisor/recurrence';
 import { TRAITS } from '../systemTraits';
 import { actionsFor } from './actions';
 import { askAdvisor, type Answer, type Situation } from './askAdvisor';
@@ -24,8 +25,6 @@ import { adviceNotes, stallNotes } from './remedyWords';
 import { ofKind, pauseToSurviveMs, stallElections } from './stallElections';
 
 const MIN_NODES = 3;
-/** Factor by which a single stall may raise the cost of a crash before finding the stall becomes the first step. */
-const MOST_COST_FOR_ONE_STALL = 3;
 const MOST_REPLAYED_STALLS = 20;
 const NO_ADVICE = { current: null, change: null, actions: [], advice: null, notes: [], replay: null };
 
@@ -105,10 +104,7 @@ function rated({ setting, point: { outlook } }: JudgedSetting): RatedSetting {
 }
 
 /** Returns the recommended setting change, or null if there is none or it rests only on the advisor's assumptions. */
-function changeOf(
-  { stalls, findings }: Situation,
-  { advice, hasMeasurements }: Answer,
-): SettingChange | null {
+function changeOf({ stalls }: Situation, { advice, hasMeasurements }: Answer): SettingChange | null {
   const advised = rated(advice.advised);
   const prevented = ofKind(stalls, 'timeout', 'earlier', 'too-long')
     .filter(({ pauseMs }) => pauseMs !== null && pauseMs <= advised.survivesPauseMs)
@@ -117,14 +113,8 @@ function changeOf(
   const isUnstable = hasMeasurements && advice.present.point.outlook.spurious.perDay > goal.spuriousPerDay;
   if (advice.change.length === 0 || !(isUnstable || pauseToSurviveMs(stalls) > 0)) return null;
   const { place, rollout } = advice.description;
-  const present = rated(advice.present);
-  const [from, to] = [present.crashDowntimeMs.p50, advised.crashDowntimeMs.p50];
-  const isFallback =
-    !isUnstable &&
-    findings.stalls.filter(({ ms }) => ms > present.survivesPauseMs).length === 1 &&
-    (to ?? 0) > MOST_COST_FOR_ONE_STALL * (from ?? Infinity);
   const steps = advice.change.map(({ setting }) => setting.text);
-  return { ...advised, prevented, isFallback, place, rollout, steps };
+  return { ...advised, prevented, isFallback: isOnlyIfStallsRecur(advice), place, rollout, steps };
 }
 
 function replayOf({ findings, nodes }: Situation): Replay | null {
