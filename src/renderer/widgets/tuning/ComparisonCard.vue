@@ -16,6 +16,7 @@ import TuningCurve from '../curve/TuningCurve.vue';
 import MeasurementProgress from '../measurement/MeasurementProgress.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
+import { partsOf } from './rangeParts';
 import RangeTable from './RangeTable.vue';
 import RemarkLine from './RemarkLine.vue';
 import TraitOffer from './TraitOffer.vue';
@@ -39,10 +40,6 @@ const heldHeight = useHeldHeight(
   useTemplateRef('words'),
   () => improvement.value !== null && !enlarged.value,
 );
-
-/** Splits a sentence so that every second part is a range or a heartbeat, which must stay on one line. */
-const partsOf = (sentence: string): string[] =>
-  sentence.split(/([\d.]+–[\d.]+(?: ms|%)|heartbeat [\d.]+ ms)/);
 
 const main = computed((): LabAction => {
   const { step } = verdicts.judgement;
@@ -144,7 +141,7 @@ header {
   text-underline-offset: 2px;
 }
 
-.range {
+.verdict :deep(.range) {
   white-space: nowrap;
 }
 

@@ -7,6 +7,7 @@ import { enoughInWords, withoutTrait, type WithoutTraits } from '../../../shared
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useApplying } from '../../state/tuning/useApplying';
+import { partsOf } from './rangeParts';
 
 /** The verdict's sentence on the range that suffices without some traits. A click on a trait rules it out. */
 const props = defineProps<{ enough: WithoutTraits }>();
@@ -34,6 +35,6 @@ function ruleOut(trait: TraitKey): Promise<boolean> {
       }}<button type="button" class="link" title="State this for your implementation" @click="ruleOut(trait)">
         {{ i === 0 ? capitalised(withoutTrait(trait)) : withoutTrait(trait) }}
       </button></template
-    >, {{ ending }}.
+    >, <span v-for="(part, i) in partsOf(ending)" :key="i" :class="{ range: i % 2 }">{{ part }}</span>.
   </span>
 </template>
