@@ -25,6 +25,7 @@ import { longStorm, storm } from './storm';
 import { sustainedLoad } from './sustainedLoad';
 import { sweep } from './sweep';
 import { trials } from './trials';
+import { unstatedTraits } from './unstatedTraits';
 import { window } from './window';
 
 const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
@@ -36,6 +37,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   recommendation,
   improvements,
   'improvements-live': improvementsOnLive,
+  'unstated-traits': unstatedTraits,
   machines,
   startup,
   machine,
