@@ -1,5 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
-import { cached, once } from '../../shared/basics/cache';
+import { cached, LruCache, once } from '../../shared/basics/cache';
 import { medianOf } from '../../shared/delays/delayTail';
 import { formatDistribution, type Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
@@ -12,11 +12,13 @@ import {
   silentAt,
   type Path,
 } from './heartbeatPath';
-import { heldReplies, type HeldReplies } from './heldReplies';
+import { heldReplies, type HeldReplies, type Writes } from './heldReplies';
 import { meanOfFalling, NEGLIGIBLE, quantileOf } from './quadrature';
 
 /** Integration error allowed per heartbeat arrival time, as a fraction of the running total. */
 const ERROR_PER_ARRIVAL = 0.005;
+
+const KEPT_TIMINGS = 32;
 
 /** The state of a follower's replies at one point of `TAIL_GRID`. */
 export interface ReplyMoment {
@@ -35,6 +37,8 @@ export class LinkSilences {
   readonly answers: () => Path;
   /** The heartbeats' path with only its loss, and with only its delay. Over TCP, either suffices for a silence. */
   readonly #lossAndDelay: () => readonly Path[];
+  /** Held replies depend on neither the range's width nor the traits, so they outlast their rules. */
+  readonly #held = new WeakMap<Distribution, LruCache<readonly HeldReplies[]>>();
 
   constructor(latency: Distribution, loss: number) {
     this.heartbeats = once(() => oneWay(latency, loss));
@@ -96,15 +100,13 @@ export class LinkSilences {
   });
 
   /** Returns the effect of the follower's writes, on a leader that waits `patience` for replies. */
-  readonly held = perRules(
-    (
-      { heartbeatMs }: ElectionRules,
-      patience: Wait,
-      perSecond: number,
-      duration: Distribution,
-    ): readonly HeldReplies[] =>
-      heldReplies(this.answers(), { perSecond, duration }, heartbeatMs, waitQuantile(patience, 0)),
-  );
+  held({ heartbeatMs }: ElectionRules, patience: Wait, writes: Writes): readonly HeldReplies[] {
+    const patienceMs = waitQuantile(patience, 0);
+    const known = cached(this.#held, writes.duration, () => new LruCache(KEPT_TIMINGS));
+    return cached(known, [heartbeatMs, patienceMs, writes.perSecond].join(), () =>
+      heldReplies(this.answers(), writes, heartbeatMs, patienceMs),
+    );
+  }
 
   /**
    * Returns the probability that a new leader has no reply within `patienceMs`. None precedes the follower's write. Over

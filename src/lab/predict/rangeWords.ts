@@ -16,7 +16,7 @@ import {
   type BadDay,
   type GoalName,
   type Outlook,
-  type Recommendation,
+  type RangeAdvice,
   type TradeParts,
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
@@ -70,8 +70,9 @@ export interface Instabilities {
 interface Finding
   extends
     Pick<Choice, 'point' | 'preferred' | 'forSplitLimit'>,
-    Pick<Recommendation, 'current' | 'recommended' | 'hardship' | 'withoutTraits' | 'fragileWidthMs'> {
+    Pick<RangeAdvice, 'current' | 'recommended' | 'hardship' | 'withoutTraits'> {
   readonly goal: AdviceGoal;
+  readonly fragileWidthMs: () => number;
   /** The goals that the recommended setting misses. */
   readonly missed: readonly GoalName[];
   readonly shortestMinMs: number;
@@ -92,7 +93,7 @@ interface Finding
 
 export function recommendationInWords(
   finding: Finding,
-): Pick<Recommendation, 'trade' | 'tradeParts' | 'warnings' | 'why'> {
+): Pick<RangeAdvice, 'trade' | 'tradeParts' | 'warnings' | 'why'> {
   const { withoutTraits, recommended } = finding;
   const words = tradeOf(trade(finding));
   return {
@@ -103,7 +104,7 @@ export function recommendationInWords(
   };
 }
 
-export function tradeOf(parts: TradeParts): Pick<Recommendation, 'trade' | 'tradeParts'> {
+export function tradeOf(parts: TradeParts): Pick<RangeAdvice, 'trade' | 'tradeParts'> {
   return { trade: `${parts.lead}: ${parts.effect}. ${parts.proviso}`.trim(), tradeParts: parts };
 }
 
@@ -112,7 +113,7 @@ function whyKept({ current: { minMs, maxMs }, point, preferred, fragileWidthMs }
   const wider = 'a wider range splits fewer votes but detects a crash later';
   if (point.maxMs > preferred.maxMs) return `${wider}, and a narrower one has less margin for your limit`;
   if (isNarrow(minMs, maxMs - minMs)) return wider;
-  return fragileWidthMs < minMs
+  return fragileWidthMs() < minMs
     ? `${wider}, and a narrower one is usually faster but splits more votes, each of which costs a whole timeout`
     : `${wider}, and a maximum below ${2 * minMs} ms is fragile`;
 }
@@ -333,9 +334,9 @@ function whyWidth(finding: Finding): string {
     return `The best alternative, ${rangeInWords(point)}, neither lowers p99 downtime by 10%, nor cuts split votes by a third and by two points without prolonging the slowest failovers.`;
   }
   if (point.maxMs < preferred.maxMs) {
-    const isFragile = point.maxMs - point.minMs < fragileWidthMs;
+    const isFragile = point.maxMs - point.minMs < fragileWidthMs();
     return `${rangeInWords(recommended)} is narrowed for the downtime goal${isFragile ? ', and so has less margin on a bad day' : ''}.`;
   }
-  const hasNarrow = fragileWidthMs < point.minMs && isNarrow(current.minMs, current.maxMs - current.minMs);
+  const hasNarrow = isNarrow(current.minMs, current.maxMs - current.minMs) && fragileWidthMs() < point.minMs;
   return `Of the ranges that ${hasNarrow ? 'are not fragile' : 'end at twice the minimum or later'}, this is the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime.`;
 }

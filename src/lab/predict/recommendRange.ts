@@ -15,6 +15,7 @@ import {
   timeoutsOf,
   withTimeouts,
   type AdvicePoint,
+  type RangeAdvice,
   type Recommendation,
   type Timeouts,
 } from '../../shared/predict/advice';
@@ -65,7 +66,7 @@ export function uncachedModel(cluster: ClusterDescription): RangeModel {
 }
 
 /** The outcome of the search, with the search's own figures. */
-interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
+interface Chosen extends Pick<RangeAdvice, 'current' | 'recommended'> {
   /** Null if no range elects a leader after 99% of crashes. */
   readonly choice: Choice | null;
   /** Whether the current timeouts lack the headroom for a stated stall that the new ones have. */
@@ -121,7 +122,7 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel, size 
  * @param size the sample behind the current range's figures. Those of other ranges have the default budget.
  * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
-export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL_SAMPLE): Recommendation {
+export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SAMPLE): RangeAdvice {
   const { cluster } = question;
   const { choice, lacksHeadroom, instabilities, ...chosen } = chooseRange(question);
   const limited = { ...size, budgetEvents: undefined };
@@ -135,7 +136,6 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
       badDay: null,
       hardship: null,
       withoutTraits: null,
-      fragileWidthMs: current.minMs,
       ...noRange('at every width, more than 1% of simulated crashes elect no leader'),
       warnings: ['No setting meets all goals here.'],
       why: [],
@@ -150,11 +150,12 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     badDay: badDayOf(withTimeouts(cluster, recommended), limited),
     hardship: hardshipOf(instabilities),
     withoutTraits: withoutTraits(question, chosen.recommended),
-    fragileWidthMs: rangeModel(cluster).fragileWidthMs(recommended),
   };
-  const keepsFragile = keeps && current.maxMs - current.minMs < found.fragileWidthMs;
+  const fragileWidthMs = (): number => rangeModel(cluster).fragileWidthMs(recommended);
+  const keepsFragile = keeps && current.maxMs - current.minMs < fragileWidthMs();
   const words = recommendationInWords({
     ...found,
+    fragileWidthMs,
     missed: GOAL_NAMES.filter((name) => !meets(goalsInForce(question), name, chosen.recommended.outlook)),
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
@@ -171,6 +172,17 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     jittered: keeps ? choiceWithJitter(question, current) : null,
   });
   return { ...found, ...words };
+}
+
+/** Like `adviseRange`, with the width below which ranges are fragile. For a long minimum, that takes many simulations. */
+export function recommendRange(question: RangeQuestion, size?: SampleSize): Recommendation {
+  const advice = adviseRange(question, size);
+  const { recommended, badDay } = advice;
+  const model = rangeModel(question.cluster);
+  return {
+    ...advice,
+    fragileWidthMs: badDay === null ? recommended.minMs : model.fragileWidthMs(recommended),
+  };
 }
 
 /** Returns the failure case to name as the reason for a change. A usual day with an unstated trait is the plainest. */
@@ -210,7 +222,7 @@ function resultOf(point: AdvicePoint, model: RangeModel, size: number): Compared
     : { p99Ms: p99DowntimeMs, tailMs: model.estimate(point, size).tailMs, splitVotes };
 }
 
-function noRange(reason: string): Pick<Recommendation, 'trade' | 'tradeParts'> {
+function noRange(reason: string): Pick<RangeAdvice, 'trade' | 'tradeParts'> {
   return tradeOf({
     lead: 'No range is recommended',
     effect: `${reason}. Fix the network first`,

@@ -1,5 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
-import { cached, once } from '../../shared/basics/cache';
+import { cached, LruCache, once } from '../../shared/basics/cache';
 import { preferredNodes } from '../../shared/cluster/nodeTimeouts';
 import type { SpuriousRate } from '../../shared/predict/advice';
 import { writesPerDay, type ClusterDescription } from '../../shared/predict/description';
@@ -67,6 +67,8 @@ export class SpuriousModel {
   /** Number of unresponsive followers at which the leader loses its quorum. */
   readonly #tooMany: number;
   readonly #seats: readonly Seat[];
+  /** A search asks about the same few settings at each of its stages. */
+  readonly #rates = new LruCache<SpuriousRate>(200);
   readonly #writes = once(() => oneWay(this.#environment.persist, 0).arrivals);
   readonly #writesOfMajority = once((): FollowerWrites => {
     const areDone = (share: number): number =>
@@ -111,6 +113,11 @@ export class SpuriousModel {
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
+    const key = `${newTermsPerDay} ${JSON.stringify(rules)}`;
+    return cached(this.#rates, key, () => this.#rateOfAllStreams(rules, newTermsPerDay));
+  }
+
+  #rateOfAllStreams(rules: ElectionRules, newTermsPerDay: number): SpuriousRate {
     if (rules.appends === undefined) return this.#rateOfOneStream(rules, newTermsPerDay);
     const byAppends = this.#rateOfOneStream(withAppends(rules), newTermsPerDay);
     if (rules.appends.holdLease) return byAppends;
@@ -245,7 +252,7 @@ export class SpuriousModel {
     const { persist: duration, writesPerSecond: perSecond } = this.#environment;
     if (stepsDown === null || !awaitsFollowersWrites(rules)) return 0;
     if (holdNothing({ perSecond, duration }, heartbeatMs)) return 0;
-    const held = eachOf(followers, ({ link }) => link.held(rules, stepsDown, perSecond, duration));
+    const held = eachOf(followers, ({ link }) => link.held(rules, stepsDown, { perSecond, duration }));
     const electionsPerSecond = (held[0] ?? []).map(
       (level, at) => level.perSecond * this.#deposedPerWrite(held.flatMap((levels) => levels[at] ?? [])),
     );

@@ -1,7 +1,7 @@
 import { stabilityRules } from '../../lab/predict/electionRules';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
 import type { Episode } from '../../shared/delays/pingEpisode';
-import type { Recommendation } from '../../shared/predict/advice';
+import type { RangeAdvice } from '../../shared/predict/advice';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { note } from '../../terminal/io/output';
@@ -14,7 +14,7 @@ import { note } from '../../terminal/io/output';
 export function noteEpisode(
   episode: Episode,
   cluster: ClusterDescription,
-  recommendation: Recommendation | null,
+  recommendation: RangeAdvice | null,
   rules = stabilityRules(cluster),
 ): void {
   const warning = episodeWarning(episode, {

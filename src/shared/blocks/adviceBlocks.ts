@@ -21,7 +21,7 @@ import {
   type BadDay,
   type GoalName,
   type GoalVerdict,
-  type Recommendation,
+  type RangeAdvice,
   type Verification,
 } from '../predict/advice';
 import {
@@ -99,7 +99,7 @@ export function checkedFacts(
 }
 
 /** Returns true if the recommendation misses a goal and no costlier range is offered to meet the split-vote limit. */
-function isNearest({ recommended, forSplitLimit }: Recommendation): boolean {
+function isNearest({ recommended, forSplitLimit }: RangeAdvice): boolean {
   return !recommended.feasible && forSplitLimit === null;
 }
 
@@ -108,7 +108,7 @@ function isNearest({ recommended, forSplitLimit }: Recommendation): boolean {
  *
  * @param isAssumed whether the recommended heartbeat interval is a default that nobody entered
  */
-export function recommendationLead(recommendation: Recommendation, isAssumed: boolean): Block[] {
+export function recommendationLead(recommendation: RangeAdvice, isAssumed: boolean): Block[] {
   const { recommended, warnings } = recommendation;
   const title = isNearest(recommendation) ? 'Nearest' : 'Recommended';
   return blocksOf(
@@ -154,7 +154,7 @@ export function tradeBlocks(
     trade,
     why,
     improvements,
-  }: Recommendation & Pick<Advice, 'improvements'>,
+  }: RangeAdvice & Pick<Advice, 'improvements'>,
   currentName: string,
   beside: Parts<Block> = [],
 ): Block[] {

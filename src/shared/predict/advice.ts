@@ -262,7 +262,7 @@ export interface TradeParts {
 }
 
 /** The recommended election timeout range for generic Raft, compared with the current one. */
-export interface Recommendation {
+export interface RangeAdvice {
   readonly current: AdvicePoint;
   /** The recommended setting. Equals `current` if that is as good; the closest trade-off if the goals cannot be met. */
   readonly recommended: AdvicePoint;
@@ -270,8 +270,6 @@ export interface Recommendation {
   readonly forSplitLimit: AdvicePoint | null;
   /** The recommended setting on a bad day. Null if no range is recommended. */
   readonly badDay: BadDay | null;
-  /** The width below which ranges with the recommended minimum and heartbeat are fragile. At most that minimum. */
-  readonly fragileWidthMs: number;
   /** The failure case for which the minimum or the heartbeat is changed, if any. `--json` has released this name. */
   readonly hardship: FailureCase | null;
   /** What suffices without the unstated traits. Null unless they change the recommendation. */
@@ -283,6 +281,11 @@ export interface Recommendation {
   readonly warnings: readonly string[];
   /** Sentences that explain the choice of minimum timeout, heartbeat interval and range width. */
   readonly why: readonly string[];
+}
+
+export interface Recommendation extends RangeAdvice {
+  /** The width below which ranges with the recommended minimum and heartbeat are fragile. At most that minimum. */
+  readonly fragileWidthMs: number;
 }
 
 /** A single change to a cluster, other than its timeouts. */
@@ -300,7 +303,7 @@ export interface Improvement {
 }
 
 /** A recommendation with the confidence intervals of its figures. `recommended.feasible` is false if one misses a goal. */
-export interface Advice extends AdviceBase, Recommendation {
+export interface Advice extends AdviceBase, RangeAdvice {
   readonly timing: Timing;
   readonly alternatives: readonly Alternative[];
   readonly verified: Verification;

@@ -17,7 +17,7 @@ import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { improvementsFor } from '../../lab/predict/improvements';
 import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
-import { chooseRange, recommendRange } from '../../lab/predict/recommendRange';
+import { adviseRange, chooseRange } from '../../lab/predict/recommendRange';
 import { causesOfElections } from '../../lab/predict/removedInputs';
 import { withShownFigures } from '../../lab/predict/shownFigures';
 import { modeledCause } from './causes';
@@ -34,7 +34,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
   const question = adviceQuestion(request);
   const goal = goalsInForce(request);
   const size = { ...USUAL_SAMPLE, seed };
-  const recommendation = recommendRange(question, size);
+  const recommendation = adviseRange(question, size);
   const { recommended, forSplitLimit, warnings, current } = recommendation;
   const why = [...recommendation.why, ...assumedCause(request, current)];
   const advised = withTimeouts(question.cluster, recommended);

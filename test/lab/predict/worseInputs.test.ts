@@ -53,7 +53,7 @@ function ladderOf({ settings, timing, sigma, levels }, input) {
       electionTimeoutMaxMs,
       heartbeatMs,
       loss: at.loss,
-      latency: parseDistribution(`${at.latencyMs}+${at.latePercent}%:${at.latencyMs + 200}`),
+      latency: parseDistribution(`${at.latencyMs}+${at.latePercent}%:300`),
       persist: parseDistribution(`lognormal:${at.writeMs}:${sigma}+${at.slowWritePercent}%:700`),
       writesPerSecond: at.writesPerSecond,
       stalls: { perDay: at.stallsPerDay, duration: { kind: 'exponential', meanMs: at.stallMs } },

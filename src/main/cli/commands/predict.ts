@@ -5,13 +5,13 @@ import { coreCrashes } from '../../../lab/predict/coreCrashes';
 import { crashExperiment } from '../../../lab/predict/crashExperiment';
 import { improvementsFor } from '../../../lab/predict/improvements';
 import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
-import { recommendRange } from '../../../lab/predict/recommendRange';
+import { adviseRange, recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
 import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 import { asExperimentFields, statementOf, withJudged } from '../../../shared/experiment/liveSettings';
 import { clusterQuestion } from '../../../shared/predict/adviceInputs';
-import type { Recommendation } from '../../../shared/predict/advice';
+import type { RangeAdvice } from '../../../shared/predict/advice';
 import { cappedLoadInWords } from '../../../shared/predict/caveatWords';
 import { describeCluster, type ClusterDescription } from '../../../shared/predict/description';
 import {
@@ -131,7 +131,7 @@ export const predict = command({
     // The CLI sets no limit on work, so a slow simulation is not cut short.
     const prediction = predictionOf(question, Infinity);
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
-    const recommendation = isRecommended ? recommendationFor(question) : null;
+    const recommendation = isRecommended ? recommendationFor(question, flags.json) : null;
     const files = filesOfFlags(flags);
     const onLoss = lossInWords(files, settings.loss);
     if (onLoss !== null) note(onLoss);
@@ -212,7 +212,7 @@ function describeFlags(
   });
 }
 
-function noteWarnings(cluster: ClusterDescription, recommendation: Recommendation | null): void {
+function noteWarnings(cluster: ClusterDescription, recommendation: RangeAdvice | null): void {
   const { persist, candidateTimeout, timerNoise, timerQuantumMs } = cluster;
   const writeMs = bestCaseMs(persist);
   const waitsLonger = candidateTimeout !== null || !isNone(timerNoise) || timerQuantumMs > 0;
@@ -223,9 +223,13 @@ function noteWarnings(cluster: ClusterDescription, recommendation: Recommendatio
     if (level === 'warning') note(text);
 }
 
-function recommendationFor({ cluster, elections, seed }: PredictQuestion): Recommendation | null {
+function recommendationFor(
+  { cluster, elections, seed }: PredictQuestion,
+  isJson: boolean,
+): RangeAdvice | null {
+  const recommend = isJson ? recommendRange : adviseRange;
   try {
-    return recommendRange(clusterQuestion(cluster, null), { elections, seed, budgetEvents: Infinity });
+    return recommend(clusterQuestion(cluster, null), { elections, seed, budgetEvents: Infinity });
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     note(error.message);

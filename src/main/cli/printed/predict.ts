@@ -6,7 +6,7 @@ import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { RETRANSMISSION_IN_WORDS } from '../../../shared/delays/retransmission';
 import { delayInWords } from '../../../shared/delays/delayWords';
-import type { Improvement, Recommendation } from '../../../shared/predict/advice';
+import type { Improvement, RangeAdvice } from '../../../shared/predict/advice';
 import type { EveryField } from '../../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
 import {
@@ -74,7 +74,7 @@ interface Asked extends PredictQuestion {
 export function predictionAsText(
   prediction: Prediction,
   asked: Asked,
-  recommendation: Recommendation | null,
+  recommendation: RangeAdvice | null,
 ): string {
   const { cluster, settings, system, rules } = asked;
   const assumesHeartbeat = system === undefined && !asked.typed.has('heartbeat');
@@ -116,7 +116,7 @@ function caveatBlocks({ caveats, loadCaveats, settings }: Asked): Block[] {
 function basisOf(
   { simulated, assumptions }: Prediction,
   asked: Asked,
-  { recommended, withoutTraits }: Recommendation,
+  { recommended, withoutTraits }: RangeAdvice,
 ): string[] {
   const { cluster } = asked;
   const { blockingWrites, transport } = { ...cluster, ...stating(withoutTraits?.traits ?? [], true) };
@@ -262,7 +262,7 @@ type WithoutFlag = CoreOnly | 'synchronisedHeartbeat';
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
   asked: Asked,
-  recommendation: Recommendation | null,
+  recommendation: RangeAdvice | null,
 ): string {
   const { cluster, settings, system, seed, typed, caveats } = asked;
   const { persist, timerNoise, timerQuantumMs, timerPhase, down } = cluster;
