@@ -66,7 +66,7 @@ export function heldReplies(
   const mostSteps = Math.ceil((STEPS * patienceMs) / heartbeatMs);
   const gapsAt = gapsAround(path, duration, heartbeatMs, mostSteps);
   const found: HeldReplies[] = [];
-  for (let [from, perHeartbeat] = [0, 1]; from < perSecond; perHeartbeat *= 2) {
+  for (let [from, perHeartbeat] = [0, 1]; from < perSecond; perHeartbeat *= Math.SQRT2) {
     const upTo = perHeartbeat > STEPS ? perSecond : Math.min(perSecond, (1000 * perHeartbeat) / heartbeatMs);
     found.push(heldWithin(gapsAt(from), { perSecond: upTo, duration }, heartbeatMs, patienceMs));
     from = upTo;
