@@ -16,6 +16,7 @@ import {
   systemInWords,
   timeInWords,
 } from '../diagnosis/words';
+import { optionsInWords } from '../systems/system';
 import { rolloutSection } from './adviceBlocks';
 import { blocksOf, code, facts, list, quote, section, text, type Block } from './blocks';
 
@@ -89,7 +90,10 @@ export function remedyBlocks({ headline, current, change, actions }: Remedy): Bl
       facts([
         [`Current (${SOURCE_LABELS[current.source]})`, current.setting.inShort],
         ['', { text: ratingInWords(current), tone: 'soft' }],
-        [change.isFallback ? 'If stalls recur' : 'Advised', { text: change.setting.inShort, tone: 'strong' }],
+        [
+          change.isFallback ? 'If stalls recur' : 'Advised',
+          { text: optionsInWords(change.setting, current.setting), tone: 'strong' },
+        ],
         ['', { text: ratingInWords(change), tone: 'soft' }],
       ]),
     change && rolloutSection(change.place, change.steps, [change.rollout]),

@@ -170,6 +170,11 @@ export function addsPreVote(setting: SystemSetting, present: SystemSetting): boo
   return setting.elections.preVote && !present.elections.preVote;
 }
 
+/** Lists a new setting's values, followed by `aim`, and then PreVote if the setting turns that on. */
+export function optionsInWords(setting: SystemSetting, present: SystemSetting, aim = ''): string {
+  return `${valuesInWords(setting, present)}${aim}${addsPreVote(setting, present) ? ', and turn on PreVote' : ''}`;
+}
+
 export function notValidated(name: string): string {
   return `Neither the failover model nor the stability model was compared with real ${name}. Both follow its source code.`;
 }

@@ -29,9 +29,9 @@ import { variableInWords } from '../../shared/systems/origin';
 import {
   addsPreVote,
   crashCaveat,
+  optionsInWords,
   timedFailureOf,
   valuesInWords,
-  type SystemSetting,
 } from '../../shared/systems/system';
 import { partialRemedy } from './bestSetting';
 import { candidatesFor, DEFAULT_SHAPE, leaseOf, timeoutOf } from './candidates';
@@ -326,11 +326,6 @@ function infeasible(finding: Finding): Explained {
     headline: `${unmet}. To cut spurious elections from ${from} to ${to}, raise the timeouts to ${optionsInWords(partial, present.setting)}`,
     why,
   };
-}
-
-/** Lists a new setting's values, followed by `aim`, and then PreVote if the setting turns that on. */
-function optionsInWords(setting: SystemSetting, present: SystemSetting, aim = ''): string {
-  return `${valuesInWords(setting, present)}${aim}${addsPreVote(setting, present) ? ', and turn on PreVote' : ''}`;
 }
 
 /** Describes the downtime at the shortest stable timeout, or reports that no timeout is stable. */

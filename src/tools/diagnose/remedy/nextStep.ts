@@ -87,7 +87,8 @@ function changeStep(
       prevented > 0
         ? `with them, ${shareOf(prevented, total)} would not have happened`
         : 'they outlast such a stall';
-    return `${step} Change to the advised timeouts only if stalls recur: ${gain}${cost.replace(';', ', but')}.`;
+    const preVote = addsPreVote(change.setting, current.setting) ? ' and PreVote' : '';
+    return `${step} Change to the advised timeouts${preVote} only if stalls recur: ${gain}${cost.replace(';', ', but')}.`;
   }
   if (prevented > 0) return `With ${settings}, ${shareOf(prevented, total)} would not have happened${cost}.`;
   const pause = `${NO_LOST_HEARTBEAT}, the leader then survives a stall of ${duration(change.survivesPauseMs, 'rough')}`;
