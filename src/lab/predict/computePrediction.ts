@@ -5,6 +5,7 @@ import { isNone } from '../../shared/delays/distribution';
 import { LabError } from '../../shared/basics/errors';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { unequalParts } from '../../shared/predict/unpredicted';
+import { NO_DEADLINE } from '../../shared/predict/unstatedTraits';
 import { requireEnoughNodes } from '../trial/requireQuorum';
 import { coreCrashes } from './coreCrashes';
 import { crashExperiment } from './crashExperiment';
@@ -63,9 +64,10 @@ export function computePrediction(
         meanDowntimeMs: meanDowntimeMs(model),
         floorMs: floorDowntimeMs(model),
       };
+  const { rate, basis } = expectedSpurious(cluster, running);
   const calculated = {
     theory,
-    spurious: expectedSpurious(cluster, running),
+    spurious: { rate, basis: rate === null ? basis : [...basis, NO_DEADLINE] },
     ...(running?.separatesMachine === true && { addedDelayMs: addedDelayMs(cluster, running) }),
   };
   if (elections === 0) return { ...calculated, assumptions, simulated: null };

@@ -100,8 +100,13 @@ export function rateCaveatsIn(experiment: Experiment): RateCaveats {
 export function runCaveatsIn(experiment: Experiment): RunCaveats {
   const caveats = rateCaveatsIn(experiment);
   if (!isJudged(experiment)) return caveats;
-  const keepsLeader = stabilityIn(experiment).risk !== 'unstable';
-  return { ...caveats, keepsLeader, calculatedSpuriousPerDay: expectedSpuriousPerDay(experiment) };
+  const { risk, hardship } = stabilityIn(experiment);
+  return {
+    ...caveats,
+    keepsLeader: risk !== 'unstable',
+    ...(hardship && { hardship }),
+    calculatedSpuriousPerDay: expectedSpuriousPerDay(experiment),
+  };
 }
 
 /** Whether the failover model covers trials of this kind on the cluster. */

@@ -6,6 +6,7 @@ import { USUAL_JITTER } from '../delays/jitter';
 import { asSimulated } from './description';
 import { splitVotesInWords } from './predictedRate';
 import type { OtherRate, RateCaveats, RunCaveats } from './rateCaveats';
+import { instabilityInWords } from './stability';
 
 export const JITTER = `±${percentTick(USUAL_JITTER)} of jitter`;
 
@@ -33,7 +34,8 @@ export function judgedInWords(caveats: RunCaveats, range: RangeMs): string | nul
   const { keepsLeader, calculatedSpuriousPerDay: perDay = null } = caveats;
   if (keepsLeader === undefined) return null;
   const rate = perDay === null ? '' : ` Spurious elections on a usual day: ${predictedPerDay(perDay)}.`;
-  return `With the stated stalls and write rate, ${rangeInWords(range)} is predicted ${keepsLeader ? '' : 'not '}to keep a stable leader.${rate}`;
+  const verdict = keepsLeader ? 'is predicted to keep a stable leader' : instabilityInWords([caveats]);
+  return `With the stated stalls and write rate, ${rangeInWords(range)} ${verdict}.${rate}`;
 }
 
 /** Says which load a prediction simulates in place of a higher one or of closed-loop clients; null for any other. */

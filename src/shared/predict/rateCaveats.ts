@@ -1,3 +1,5 @@
+import type { FailureCase } from './failureCase';
+
 export interface OtherRate {
   readonly splitVotes: number;
   readonly crashes: number;
@@ -14,5 +16,7 @@ export interface RateCaveats {
 /** The caveats on a run, with two calculated figures if it states stalls or a write rate. */
 export interface RunCaveats extends RateCaveats {
   readonly keepsLeader?: boolean;
+  /** See `Stability`. */
+  readonly hardship?: FailureCase | undefined;
   readonly calculatedSpuriousPerDay?: number | null;
 }

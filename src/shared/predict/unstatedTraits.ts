@@ -41,6 +41,11 @@ export function underTraits(traits: readonly TraitKey[]): string {
 /** Formats the absence of a trait as an adverbial, such as "over UDP". */
 export const withoutTrait = (key: TraitKey): string => TRAITS[key].without;
 
+/** Formats the absence of traits with the flags that state it, such as "over UDP (--transport udp)". */
+export function ruledOutInWords(traits: readonly TraitKey[]): string {
+  return traits.map((key) => `${TRAITS[key].without} (${TRAITS[key].flag})`).join(' and ');
+}
+
 /** Formats the end of the sentence on what suffices without some traits: "150–450 ms is enough". */
 export function enoughInWords(enough: Timeouts, advised: Timeouts | null): string {
   const isHeartbeatKept = advised === null || advised.heartbeatMs === enough.heartbeatMs;
@@ -53,8 +58,7 @@ export function enoughInWords(enough: Timeouts, advised: Timeouts | null): strin
  * @param advised the timeouts that hold with the traits, or null if none that was tried does
  */
 export function withoutTraitsInWords(enough: WithoutTraits, advised: Timeouts | null): string {
-  const words = enough.traits.map((key) => TRAITS[key]);
-  const nouns = words.map(({ noun }) => noun).join(' and ');
-  const without = words.map((one) => `${one.without} (${one.flag})`).join(' and ');
+  const nouns = enough.traits.map((key) => TRAITS[key].noun).join(' and ');
+  const without = ruledOutInWords(enough.traits);
   return `The advice holds in case your implementation uses ${nouns}; ${without}, ${enoughInWords(enough, advised)}.`;
 }

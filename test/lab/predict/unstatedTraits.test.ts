@@ -62,6 +62,19 @@ it('a range is unstable for a trait only while that is unstated, and its remedy 
   expect(stabilityIn(experimentIn(`${SLOW} --blocking-writes`))).not.toHaveProperty('traits');
 });
 
+it('an answer without a recommendation names the trait, its flag and the remaining assumption', async () => {
+  const { out } = await raftLab(`predict ${SLOW} --trials 0`);
+  expect(out).toMatch(/if heartbeats wait for writes, .*\nThey are stable .* \(--no-blocking-writes\)/);
+  expect(out.match(/no deadline shorter/g)).toHaveLength(1);
+});
+
+it('a run with a write rate says which trait makes its range unstable', async () => {
+  const { out } = await raftLab(
+    `measure --engine simulation ${SLOW} --write-rate 50 --trials 5 --out ${folder}`,
+  );
+  expect(out).toContain('not to keep a stable leader if heartbeats wait for writes');
+});
+
 const SIMULATED = `--engine simulation ${SLOW} --heartbeat 75 --trials 400 --seed 1`;
 const ENOUGH = /\(--no-blocking-writes\), 150–(300|450) ms is enough/;
 

@@ -1,12 +1,13 @@
 import { preferLeaders } from '../../../lab/predict/preferLeaders';
 import { crashesIfAny } from '../../../lab/predict/predictedCrashes';
-import { firstInstability } from '../../../lab/predict/stability';
+import { firstInstability, stabilityOf } from '../../../lab/predict/stability';
 import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
 import { whyUnstable } from '../../../shared/predict/failureCase';
 import type { PredictQuestion } from '../../../shared/predict/prediction';
+import { ruledOutInWords } from '../../../shared/predict/unstatedTraits';
 import { whoWins } from '../../../shared/results/whoWins';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { configuredTimeoutMs, type ElectionRules } from '../../../shared/systems/elections';
@@ -46,7 +47,12 @@ export function instabilityWarnings(question: PredictQuestion, rules: ElectionRu
   const instability = firstInstability(question.cluster, rules);
   if (instability === undefined) return [];
   const problem = `These timeouts are predicted not to keep a stable leader: ${whyUnstable(instability, 'they')}.`;
-  return [problem, rules === undefined ? workingRanges(question) : ''].filter((sentence) => sentence !== '');
+  const traits = instability.traits && stabilityOf(question.cluster).traits;
+  return [
+    problem,
+    traits === undefined ? '' : `They are stable ${ruledOutInWords(traits)}.`,
+    rules === undefined ? workingRanges(question) : '',
+  ].filter((sentence) => sentence !== '');
 }
 
 /** Names flags that keep the preference of these ranges, with the share that they reach; '' without a simulation. */

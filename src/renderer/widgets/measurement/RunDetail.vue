@@ -73,7 +73,7 @@ const blocks = computed(() => {
   );
   const caveats =
     judged.value?.experiment === experiment
-      ? { keepsLeader: judged.value.stability.risk !== 'unstable' }
+      ? { keepsLeader: judged.value.stability.risk !== 'unstable', hardship: judged.value.stability.hardship }
       : {};
   return [
     violationBlocks(summary),
