@@ -74,7 +74,7 @@ const advisorSchema = z.object({
   observedForMs: z.partialRecord(systemIdSchema, z.number().positive().nullable()).optional(),
   /** Per system, the longest stall that a setting must survive. */
   pausesMs: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
-  /** Per system, what Diagnose found of the stall in `pausesMs`. Null if that stall was typed. */
+  /** Per system, the logged counts and cause of the stall in `pausesMs`. Null if that stall was typed. */
   loggedPauses: z.partialRecord(systemIdSchema, loggedPausesSchema.nullable()).optional(),
   goal: adviceGoalSchema,
   /** If true, the cluster on Live takes the place of `form`. */

@@ -272,7 +272,7 @@ export interface RangeAdvice {
   readonly badDay: BadDay | null;
   /** The failure case for which the minimum or the heartbeat is changed, if any. `--json` has released this name. */
   readonly hardship: FailureCase | null;
-  /** What suffices without the unstated traits. Null unless they change the recommendation. */
+  /** The timeouts that suffice without the unstated traits. Null unless they change the recommendation. */
   readonly withoutTraits: WithoutTraits | null;
   /** A sentence stating the recommended range with its benefits and costs, and one on `withoutTraits`. */
   readonly trade: string;

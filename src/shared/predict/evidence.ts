@@ -23,7 +23,7 @@ const observationSchema = z.strictObject({
 });
 export type Observation = z.infer<typeof observationSchema>;
 
-/** What logs show of the pause that a setting must survive. They may be too short for a rate. */
+/** The logged counts and cause of the pause that a setting must survive. Logs may be too short for a rate. */
 export const loggedPausesSchema = z.strictObject({
   /** The stalls that outlast the timeouts of the diagnosed cluster. */
   stalls: z.int().min(0),

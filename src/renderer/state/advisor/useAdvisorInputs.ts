@@ -42,7 +42,7 @@ export function useAdvisorInputs() {
   const observedForMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
   /** The longest stall that a setting must survive, ms, per system; null if not entered. */
   const pausesMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
-  /** What Diagnose found of the stall in `pausesMs`, per system; null if the user typed that stall. */
+  /** The logged counts and cause of the stall in `pausesMs`, per system; null if the user typed that stall. */
   const loggedPauses = shallowRef<Partial<Record<SystemId, LoggedPauses | null>>>({});
   const inputs = computed<Inputs>({
     get: () => ({
