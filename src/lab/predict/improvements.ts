@@ -1,5 +1,5 @@
 import { MAX_NODES } from '../../shared/basics/ids';
-import { siteOf } from '../../shared/delays/places';
+import { safestSites } from '../../shared/delays/siteLoss';
 import { isSlowDisk } from '../../shared/delays/slowDisk';
 import { ASSUMED_WRITE } from '../../shared/experiment/chargedWrites';
 import {
@@ -42,21 +42,26 @@ const SHORTER_TAIL = 0.95;
 /** With fewer simulated split votes, chance would decide their cause. */
 const FEWEST_SPLITS = 20;
 
-function changesToTry(cluster: ClusterDescription): Change[] {
+/** Returns the changes of a setting, and then those of the hardware. Each list is in the order of the effort. */
+function changesToTry(cluster: ClusterDescription): Change[][] {
   const { nodes, places, preVote, blockingWrites, persist, assumed } = cluster;
-  // The order is that of the effort, which decides between changes that help alike.
-  const changes: (Change | false)[] = [
+  // With three nodes or an even number, a crash leaves the fewest votes to spare.
+  const added = nodes === 3 ? 2 : 1 - (nodes % 2);
+  const settings: (Change | false)[] = [
     !preVote && { kind: 'pre-vote' },
     blockingWrites === true && { kind: 'no-blocking-writes' },
-    nodes % 2 === 0 &&
+  ];
+  const hardware: (Change | false)[] = [
+    added > 0 &&
       nodes < MAX_NODES && {
         kind: 'voter',
-        nodes: nodes + 1,
-        ...(places && { site: siteOf(places, nodes + 1) }),
+        nodes: nodes + added,
+        added,
+        ...(places && { sites: safestSites(places, nodes, added) }),
       },
     !assumed.persist && isSlowDisk(persist) && { kind: 'disk', writeMs: ASSUMED_WRITE.ms },
   ];
-  return changes.filter((change) => change !== false);
+  return [settings, hardware].map((changes) => changes.filter((change) => change !== false));
 }
 
 /** @param errors standard errors by which to take the figures worse than they are, or better if negative */
@@ -117,9 +122,25 @@ function isHopeless(changed: RangeModel, { cluster }: RangeQuestion, before: Adv
   );
 }
 
+type Tried = Advised & { readonly change: Change };
+
+/** Returns the changes that may be clearly better, the best first. Changes that help alike keep their order. */
+function ranked(changes: readonly Change[], question: RangeQuestion, before: Advised): Tried[] {
+  const found: Tried[] = [];
+  for (const change of changes) {
+    const after = betterWith(change, question, before);
+    if (after === null) continue;
+    const at = found.findIndex(({ estimate }) =>
+      isWorthChanging(compared(estimate), compared(after.estimate)),
+    );
+    found.splice(at < 0 ? found.length : at, 0, { ...after, change });
+  }
+  return found;
+}
+
 /**
- * Returns up to two changes that are clearly better than the recommended range alone and keep a stable leader, the best
- * first. After `recommendRange` for the same question, this reuses its samples.
+ * Returns up to two changes that are clearly better than the recommended range alone and keep a stable leader, settings
+ * before hardware. After `recommendRange` for the same question, this reuses its samples.
  *
  * @param advised the recommended setting, with the figures that are shown for it
  * @param size the sample behind those figures
@@ -132,19 +153,11 @@ export function improvementsFor(
   const { cluster } = question;
   if (advised.heartbeatMs > advised.minMs) return [];
   const before = { point: advised, estimate: rangeModel(cluster).estimate(advised, FINE) };
-  const ranked: (Advised & { readonly change: Change })[] = [];
-  for (const change of changesToTry(cluster)) {
-    const after = betterWith(change, question, before);
-    if (after === null) continue;
-    const at = ranked.findIndex(({ estimate }) =>
-      isWorthChanging(compared(estimate), compared(after.estimate)),
-    );
-    ranked.splice(at < 0 ? ranked.length : at, 0, { ...after, change });
-  }
+  const promising = changesToTry(cluster).flatMap((changes) => ranked(changes, question, before));
   const goal = goalsInForce(question);
   const limited = { ...size, budgetEvents: undefined };
   const offered: Improvement[] = [];
-  for (const { change, point } of ranked) {
+  for (const { change, point } of promising) {
     if (offered.length === MOST_OFFERED) break;
     // The figures that are shown decide: their sample is larger than the search's, and includes the client load.
     const recommended = withShownFigures(point, withChange(cluster, change), limited);

@@ -93,6 +93,11 @@ export function siteOf({ sites }: Pick<Places, 'sites'>, node: NodeId): string {
   return sites[(node - 1) % sites.length] ?? '';
 }
 
+/** Returns the site of each node. */
+export function sitesOf(places: Pick<Places, 'sites'>, nodes: number): string[] {
+  return serverIds(nodes).map((node) => siteOf(places, node));
+}
+
 export interface LinkedServers {
   readonly nodes: number;
   /** One-way delay of the links for which `places` gives no round trip, or of every link if `places` is not set. */
@@ -146,7 +151,7 @@ export function linkDelay(
 /** Whether any link has the cluster's latency. With sites, only nodes in the same site can have such a link. */
 export function hasLatencyLink({ nodes, places }: Pick<LinkedServers, 'nodes' | 'places'>): boolean {
   if (!places) return true;
-  const sites = serverIds(nodes).map((node) => siteOf(places, node));
+  const sites = sitesOf(places, nodes);
   return sites.some((site, at) => sites.indexOf(site) < at && roundTripOf(places, site, site) === null);
 }
 

@@ -1,6 +1,9 @@
+import { sumSimple } from 'simple-statistics';
 import { inSeries, plural } from '../basics/format';
 import { majorityOf, nodeLetter, type NodeId } from '../basics/ids';
-import { runningNodes, siteOf, type RunningServers } from './places';
+import { medianOf } from './delayTail';
+import { NO_DELAY } from './distribution';
+import { roundTripOf, runningNodes, siteOf, sitesOf, type Places, type RunningServers } from './places';
 
 /** This file decides whether a cluster keeps its majority when a whole site is lost. */
 
@@ -23,6 +26,22 @@ export function siteLosses(cluster: Sited): readonly SiteLoss[] {
     const there = servers.filter((node) => siteOf(places, node) === site);
     return { site, nodes: there, spareNodes: servers.length - there.length - majorityOf(nodes) };
   });
+}
+
+/**
+ * Returns the sites for further nodes. Each goes to a site with the fewest nodes, which keeps the loss of any one site
+ * smallest, and among those to the one that is nearest to the other nodes.
+ */
+export function safestSites(places: Places, nodes: number, added: number): string[] {
+  const sites = sitesOf(places, nodes);
+  const nodesIn = (site: string): number => sites.filter((other) => other === site).length;
+  const distanceMs = (site: string): number =>
+    sumSimple(sites.map((other) => medianOf(roundTripOf(places, site, other) ?? NO_DELAY)));
+  for (let left = added; left > 0; left -= 1)
+    sites.push(
+      ...sites.toSorted((a, b) => nodesIn(a) - nodesIn(b) || distanceMs(a) - distanceMs(b)).slice(0, 1),
+    );
+  return sites.slice(nodes);
 }
 
 /** Returns a warning that names the sites whose loss takes the majority, or null if there is none. */

@@ -291,8 +291,13 @@ export interface Recommendation extends RangeAdvice {
 /** A single change to a cluster, other than its timeouts. */
 export type Change =
   | { readonly kind: 'pre-vote' | 'no-blocking-writes' }
-  /** `site` is that of the added node, in a cluster with sites. */
-  | { readonly kind: 'voter'; readonly nodes: number; readonly site?: string }
+  /** `nodes` includes the `added` ones. `sites` are those of the added nodes, in a cluster with sites. */
+  | {
+      readonly kind: 'voter';
+      readonly nodes: number;
+      readonly added: number;
+      readonly sites?: readonly string[];
+    }
   | { readonly kind: 'disk'; readonly writeMs: number };
 
 /** A change that is clearly better than the recommended range alone. */

@@ -1,6 +1,7 @@
 import { unreachable } from '../basics/errors';
 import { duration, inSeries, rangeInWords, UNKNOWN } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
+import { sitesOf } from '../delays/places';
 import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
 import type { AdvicePoint, Change, Improvement } from './advice';
 import { settingInWords } from './adviceFigures';
@@ -17,15 +18,18 @@ export interface WhatHelps {
 }
 
 export function withChange<
-  T extends Pick<ClusterSettings, 'nodes' | 'preVote' | 'blockingWrites' | 'persist'>,
+  T extends Pick<ClusterSettings, 'nodes' | 'places' | 'preVote' | 'blockingWrites' | 'persist'>,
 >(settings: T, change: Change): T {
   switch (change.kind) {
     case 'pre-vote':
       return { ...settings, preVote: true };
     case 'no-blocking-writes':
       return { ...settings, blockingWrites: false };
-    case 'voter':
-      return { ...settings, nodes: change.nodes };
+    case 'voter': {
+      const { places, nodes } = settings;
+      const placed = places && { ...places, sites: [...sitesOf(places, nodes), ...(change.sites ?? [])] };
+      return { ...settings, nodes: change.nodes, ...(placed && { places: placed }) };
+    }
     case 'disk':
       return { ...settings, persist: { kind: 'fixed', ms: change.writeMs } };
     default:
@@ -33,7 +37,12 @@ export function withChange<
   }
 }
 
-function changeInWords(change: Change): { readonly action: string; readonly price: string } {
+/** Formats a difference in the number of servers: "two more servers". */
+export function serversInWords(servers: number, direction: 'more' | 'fewer'): string {
+  return `${['one', 'two'][servers - 1] ?? servers} ${direction} server${servers === 1 ? '' : 's'}`;
+}
+
+export function changeInWords(change: Change): { readonly action: string; readonly price: string } {
   switch (change.kind) {
     case 'pre-vote':
       return { action: 'Turn on PreVote', price: 'one more round trip' };
@@ -42,7 +51,7 @@ function changeInWords(change: Change): { readonly action: string; readonly pric
     case 'voter':
       return {
         action: `Use ${change.nodes} nodes`,
-        price: `one more server${change.site === undefined ? '' : ` in ${change.site}`}`,
+        price: `${serversInWords(change.added, 'more')}${change.sites ? ` in ${inSeries([...new Set(change.sites)])}` : ''}`,
       };
     case 'disk':
       return { action: `Use disks with ${change.writeMs} ms writes`, price: 'new hardware' };
@@ -96,5 +105,9 @@ export function improvementSentence(improvement: Improvement, advised: AdvicePoi
 
 /** Returns improvements as `--json` has them. */
 export function improvementsAsJson(improvements: readonly Improvement[], advised: AdvicePoint) {
-  return improvements.map((one) => ({ ...one, text: improvementSentence(one, advised) }));
+  return improvements.map((one) => {
+    const { change } = one;
+    const site = change.kind === 'voter' && change.added === 1 ? change.sites?.[0] : undefined;
+    return { ...one, change: { ...change, ...(site && { site }) }, text: improvementSentence(one, advised) };
+  });
 }

@@ -16,14 +16,20 @@ const questionOf = (flags, persist?) =>
 const jsonOf = async (line) => JSON.parse((await raftLab(`${line} --json`)).out);
 
 it.each([
-  ['--nodes 3 --latency 0.3', 'lognormal:5:0.7', ['pre-vote'], ['disk']],
+  ['--nodes 3 --latency 0.3', 'lognormal:5:0.7', ['pre-vote', 'voter'], ['disk']],
   ['--nodes 3 --latency 0.3 --pre-vote', 'lognormal:5:0.7', [], ['network']],
-  ['--nodes 3 --latency 1 --no-blocking-writes', 'lognormal:12:0.8', ['pre-vote', 'disk'], ['disk']],
-  ['--nodes 3 --latency 1 --blocking-writes', 'lognormal:12:0.8', ['disk', 'no-blocking-writes'], ['disk']],
+  ['--nodes 3 --latency 1 --no-blocking-writes', 'lognormal:12:0.8', ['pre-vote', 'voter'], ['disk']],
+  [
+    '--nodes 3 --latency 1 --blocking-writes',
+    'lognormal:12:0.8',
+    ['no-blocking-writes', 'pre-vote'],
+    ['disk'],
+  ],
+  ['--nodes 3 --latency 15', undefined, ['voter'], ['network']],
   ['--nodes 4 --latency 15', undefined, ['voter'], ['network']],
   ['--nodes 5 --latency 15', undefined, [], ['network']],
   ['--nodes 5 --latency 15', '12', ['disk'], ['network']],
-  ['--nodes 3 --latency 0.3 --heartbeat 400', undefined, ['pre-vote'], []],
+  ['--nodes 3 --latency 0.3 --heartbeat 400', undefined, ['pre-vote', 'voter'], []],
 ])(
   '%s with writes of %s is offered %j, and its votes are split by %j',
   (flags, persist, kinds, splitCauses) => {
@@ -48,7 +54,7 @@ it('predict offers the figures that it gives for the changed cluster', async () 
   const { recommendation } = await jsonOf('predict --nodes 5 --latency 15');
   expect(improvements).toEqual([
     {
-      change: { kind: 'voter', nodes: 5 },
+      change: { kind: 'voter', nodes: 5, added: 1 },
       recommended: recommendation.recommended,
       text: expect.stringMatching(
         /^Use 5 nodes at 150–500 ms to cut split votes from 10\.\d% to 1\.\d% and p99 downtime from 8\d\d ms to 4\d\d ms, for one more server\.$/,
@@ -72,7 +78,7 @@ it('at most two changes are named, and a new node’s site and a higher split-vo
 it('advise appends the changes to its JSON, and offers none that misses a goal which the range alone meets', async () => {
   const advice = await jsonOf('advise --nodes 4 --latency 15');
   expect(Object.keys(advice).at(-1)).toBe('improvements');
-  expect(advice.improvements.map(({ change }) => change)).toEqual([{ kind: 'voter', nodes: 5 }]);
+  expect(advice.improvements.map(({ change }) => change)).toEqual([{ kind: 'voter', nodes: 5, added: 1 }]);
   const limited = await jsonOf('advise --nodes 4 --latency 15 --max-heartbeats 40');
   expect(advice.improvements[0].recommended.outlook.heartbeatsPerSecond).toBeGreaterThan(40);
   expect(limited.improvements.map(({ recommended }) => recommended.outlook.heartbeatsPerSecond)).toEqual([
@@ -86,3 +92,13 @@ it.each(['--system etcd', '--trials 0', '--node-timeout A=150-200'])(
     expect((await jsonOf(`predict --nodes 4 --latency 15 ${flags}`)).improvements).toEqual([]);
   },
 );
+
+it('the JSON names the site of an added node, and the offer’s figures are those of that placement', async () => {
+  const [offer] = (await jsonOf('predict --places us-east+us-east+london+frankfurt')).improvements;
+  expect(offer.change).toEqual({ kind: 'voter', nodes: 5, added: 1, sites: ['london'], site: 'london' });
+  const { minMs, maxMs, heartbeatMs, outlook } = offer.recommended;
+  const { recommendation } = await jsonOf(
+    `predict --places us-east+us-east+london+frankfurt+london --election-timeout ${minMs}-${maxMs} --heartbeat ${heartbeatMs}`,
+  );
+  expect(recommendation.current.outlook.splitVotes).toBe(outlook.splitVotes);
+});

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { siteLosses, siteLossWarning } from '../../../src/shared/delays/siteLoss';
+import { safestSites, siteLosses, siteLossWarning } from '../../../src/shared/delays/siteLoss';
 
 const cluster = (sites: string, nodes = sites.split('+').length) => ({
   nodes,
@@ -30,4 +30,13 @@ test.each([
   ['a+b', /site a or b loses the majority: 1 of 2 .* 3 nodes in at least 3 sites/],
 ])('the warning for %s names the sites that hold too many nodes', (sites, warning) => {
   expect(siteLossWarning(cluster(sites))).toMatch(warning);
+});
+
+test.each([
+  ['us-east+us-east+london+frankfurt', 1, ['london']],
+  ['us-east+us-east+singapore+london', 1, ['london']],
+  ['us-east+london+frankfurt', 2, ['london', 'frankfurt']],
+  ['us-east+us-east+london', 2, ['london', 'us-east']],
+])('%s gets %i more in %j: the smallest site, and then the nearest', (text, added, sites) => {
+  expect(safestSites(parsePlaces(text), text.split('+').length, added)).toEqual(sites);
 });

@@ -20,7 +20,7 @@ const DURABILITIES = { fsync: 'fsync', os: 'OS writes', memory: 'no disk' };
 const HELPS = {
   'pre-vote': 'PreVote would help too.',
   'no-blocking-writes': 'Removing blocking writes would help too.',
-  voter: 'One more node would help too.',
+  voter: 'More nodes would help too.',
   disk: 'A faster disk would help too.',
 };
 
