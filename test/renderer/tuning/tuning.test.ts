@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { retuneBetween, withRange } from '../../../src/renderer/state/cluster/draft';
+import { withRange } from '../../../src/renderer/state/cluster/draft';
+import { retuneBetween } from '../../../src/shared/cluster/retune';
 import { predictionRows, spuriousRow } from '../../../src/renderer/widgets/tuning/predictionRows';
 import { predictedSplitShare } from '../../../src/shared/predict/predictedRate';
 import type { Prediction } from '../../../src/shared/predict/prediction';

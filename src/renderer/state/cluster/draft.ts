@@ -1,18 +1,6 @@
-import { MAX_TIMEOUT_MS, TUNABLE, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
-import { same } from '../../../shared/basics/same';
+import { MAX_TIMEOUT_MS, type ClusterSettings } from '../../../shared/cluster/settings';
 import { withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { placesFor } from '../../../shared/delays/places';
-
-/** Returns a setting's value, mapping undefined to null so that omitted and null `places` compare equal. */
-function valueOf(settings: ClusterSettings, key: keyof Retune): unknown {
-  return settings[key] ?? null;
-}
-
-/** Returns the tunable settings of `to` that differ from `from`, or null if none do. */
-export function retuneBetween(from: ClusterSettings, to: ClusterSettings): Retune | null {
-  const changed = TUNABLE.filter((key) => !same(valueOf(from, key), valueOf(to, key)));
-  return changed.length === 0 ? null : Object.fromEntries(changed.map((key) => [key, valueOf(to, key)]));
-}
 
 /**
  * Sets one bound of the election timeout. If a new minimum reaches the maximum, or a new maximum is below the minimum,

@@ -9,6 +9,7 @@ import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
 import { whyNoElection } from '../../../shared/cluster/noElection';
 import { latenessRemark, remarksOn, STRAIN_REMARKS, type Remark } from '../../../shared/cluster/remarks';
+import { retuneBetween } from '../../../shared/cluster/retune';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { quickestWriteMs } from '../../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../../shared/experiment/experiment';
@@ -21,7 +22,7 @@ import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/s
 import { whyNotSet } from '../../../shared/systems/support';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
-import { retuneBetween, startable } from '../cluster/draft';
+import { startable } from '../cluster/draft';
 import { faultsInWords } from '../../../shared/experiment/faultWords';
 import { renumbered } from '../../../shared/experiment/ownConditions';
 import { NO_FAULTS, setupOf, type Setup } from '../../../shared/pools/setup';

@@ -1,12 +1,13 @@
 import { computed, shallowRef } from 'vue';
 import { FIRST_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
+import { retuneBetween } from '../../../shared/cluster/retune';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { isTooEarly } from '../../../shared/contract/bridge';
 import { actionsFor } from '../../../shared/experiment/conditionActions';
 import { restated } from '../../../shared/experiment/liveSettings';
 import { NO_FAULTS, setupOf } from '../../../shared/pools/setup';
 import { share } from '../../basics/share';
-import { retuneBetween, startable } from '../cluster/draft';
+import { startable } from '../cluster/draft';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 

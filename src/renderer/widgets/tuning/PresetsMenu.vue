@@ -16,7 +16,7 @@ import { medianOf } from '../../../shared/delays/delayTail';
 import { delayInWords, delayInShort } from '../../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../../shared/systems/presets';
 import { useToastStore } from '../../state/view/toastStore';
-import { retuneBetween } from '../../state/cluster/draft';
+import { retuneBetween } from '../../../shared/cluster/retune';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 
