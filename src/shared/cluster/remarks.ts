@@ -1,5 +1,6 @@
 import { medianOf } from '../delays/delayTail';
 import { decidingLink, hasEqualLinks } from '../delays/places';
+import { siteLossWarning } from '../delays/siteLoss';
 import { majorityOf } from '../basics/ids';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import { inMs as ms, whyNoElection } from './noElection';
@@ -21,6 +22,12 @@ export const LOOPBACK_ONE_WAY_MS = 0.05;
 const RANGE_TOO_NARROW_IN_DELAYS = 8;
 
 const voteMsOf = (oneWayMs: number, writeMs: number): number => 2 * (oneWayMs + writeMs);
+
+/** Returns a warning if the loss of one site takes the majority. */
+export function siteRemarks(settings: ClusterSettings): Remark[] {
+  const text = siteLossWarning(settings);
+  return text === null ? [] : [{ level: 'warning', brief: 'Losing one site loses the majority.', text }];
+}
 
 /** Returns the one-way delay that decides elections. @param roundTripMs see `remarksOn` */
 export function oneWayMsOf(s: ClusterSettings, roundTripMs: number | null): number {

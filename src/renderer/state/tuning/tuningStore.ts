@@ -8,7 +8,13 @@ import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
 import { whyNoElection } from '../../../shared/cluster/noElection';
-import { latenessRemark, remarksOn, STRAIN_REMARKS, type Remark } from '../../../shared/cluster/remarks';
+import {
+  latenessRemark,
+  remarksOn,
+  siteRemarks,
+  STRAIN_REMARKS,
+  type Remark,
+} from '../../../shared/cluster/remarks';
 import { retuneBetween } from '../../../shared/cluster/retune';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { quickestWriteMs } from '../../../shared/experiment/chargedWrites';
@@ -63,7 +69,8 @@ export const useTuningStore = defineStore('tuning', () => {
   const strain = computed(() => lab.running?.strain);
   /** Warnings and notes about the current settings, most serious first. */
   const remarks = computed(() => {
-    if (system.value !== undefined) return [remarkOn(system.value, settings.value)];
+    const ofSites = siteRemarks(startable(settings.value));
+    if (system.value !== undefined) return [...ofSites, remarkOn(system.value, settings.value)];
     const own = remarksOn(settings.value, roundTripMs.value, quickestWriteMs(settings.value)).filter(
       ({ isRuleOfThumb }) => !isRuleOfThumb,
     );
@@ -72,6 +79,7 @@ export const useTuningStore = defineStore('tuning', () => {
     const warnings = own.filter(({ level }) => level === 'warning');
     const notes = own.filter(({ level }) => level === 'note');
     return [
+      ...ofSites,
       ...warnings,
       ...(tooLate.value === null ? [] : [tooLate.value]),
       ...writeRateRemarks(settings.value),
