@@ -45,7 +45,7 @@ export const attendantOn = (cluster: Cluster, signal: AbortSignal): Attendant =>
   },
 });
 
-/** Reads the earlier trials of two ranges, and creates a run for each range that is not measured yet. */
+/** Reads the earlier trials of the designs, and creates a run for each that is not measured yet. */
 export async function openComparison(
   ranges: readonly ComparedRange[],
   { target, mayContinue }: ComparisonRule,
@@ -103,7 +103,7 @@ export async function openComparison(
         first === undefined
           ? []
           : await cluster.frozenDuring(() => runSideBySide(sides, { ...options, spawner: first.spawner }));
-      return { summaries, better: contest?.winner?.experiment };
+      return { summaries, better: contest?.winner?.settings };
     },
   };
 }

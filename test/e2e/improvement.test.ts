@@ -10,10 +10,10 @@ setUpWindow(
   (started) => ({ window } = started),
 );
 
-it('the offer of PreVote moves nothing in the smallest window, where it replaces a longer sentence', async () => {
+it('the offers move nothing in the smallest window, where they replace a longer sentence', async () => {
   const { page } = window;
   await page.setViewportSize({ width: 1008, height: 540 });
-  await window.button('Turn on PreVote').waitFor();
+  await window.button('150–300 ms, 3 nodes, PreVote').waitFor();
   const places = await page.evaluateHandle(() => {
     const verdict = document.querySelector('.comparison .verdict')!;
     const seen: { text: string; tableY: number }[] = [];
@@ -28,7 +28,7 @@ it('the offer of PreVote moves nothing in the smallest window, where it replaces
   await window.set('Disk write', 5);
   await expect
     .poll(async () => (await places.jsonValue()).slice(-2).map(({ text }) => text))
-    .toEqual([expect.stringContaining('A wider range'), expect.stringContaining('Turn on PreVote')]);
+    .toEqual([expect.stringContaining('A wider range'), expect.stringContaining('would help')]);
   const [usual, offered] = (await places.jsonValue()).slice(-2);
   expect(offered!.tableY).toBeCloseTo(usual!.tableY, 1);
 });

@@ -24,7 +24,13 @@ it.each([
   // Both run in one thread.
   vi.mocked(risks).mockImplementation(() => endless.then(() => ({ risk: null, isFragile: false })));
   const experiment = experimentSchema.parse({});
-  const range = { experiment, described: describeExperiment(experiment), earlier: [], isMeasured: true };
+  const range = {
+    settings: experiment.cluster,
+    experiment,
+    described: describeExperiment(experiment),
+    earlier: [],
+    isMeasured: true,
+  };
   const parts = { createRun: () => expect.unreachable(), foldersOf: () => Promise.resolve([]), predictions };
   const [stop, ended] = [new AbortController(), vi.fn()];
   void openComparison([range, range], { target: null }, parts)

@@ -14,7 +14,7 @@ export class FakeComparison {
   constructor(readonly request: RangeComparison) {}
 
   progress(): MeasurementFrame | null {
-    const [first, second = null] = this.runs.map(({ runId, experiment, summary }) => ({
+    const [first, ...others] = this.runs.map(({ runId, experiment, summary }) => ({
       runId,
       experiment,
       summary,
@@ -26,9 +26,9 @@ export class FakeComparison {
       remainingMs: null,
       problem: null,
     }));
-    const ranges = this.request.ranges.map(({ timeouts }) => timeouts);
+    const designs = this.request.ranges.map(({ settings }) => settings);
     return first === undefined
       ? null
-      : { ...first, newTrials: this.newTrials.splice(0), comparison: { ranges, second } };
+      : { ...first, newTrials: this.newTrials.splice(0), comparison: { designs, others } };
   }
 }

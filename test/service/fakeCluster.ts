@@ -212,7 +212,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
         new Promise((resolve) => {
           this.compareTask = task;
           this.finishComparison = (better = -1) => {
-            resolve({ summaries: runs.map(() => summarise([], null)), better: ranges[better]?.experiment });
+            resolve({ summaries: runs.map(() => summarise([], null)), better: ranges[better]?.settings });
           };
           task.signal.addEventListener('abort', () => {
             this.finishComparison(1);

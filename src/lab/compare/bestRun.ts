@@ -1,45 +1,77 @@
 import { capitalised } from '../../shared/basics/format';
 import { canonical } from '../../shared/basics/same';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { statementOf } from '../../shared/experiment/liveSettings';
 import { taskOf } from '../../shared/pools/method';
-import { competes, wayOf } from '../../shared/pools/pool';
+import {
+  areRivals,
+  clusterKey,
+  designBeside,
+  designKey,
+  differencesOf,
+  lostProtectionInWords,
+  sameCurve,
+} from '../../shared/pools/design';
+import { hardwareInWords, type JudgedDesign } from '../../shared/pools/hardwareWords';
+import { wayOf } from '../../shared/pools/pool';
 import { judgedRange } from '../../shared/pools/rangeRows';
 import { verdictInWords, whyNoneIsLeft } from '../../shared/pools/rangeVerdictWords';
 import type { Result } from '../../shared/pools/result';
-import { timeoutsOf, type Timeouts } from '../../shared/predict/advice';
-import { bestMeasured, chosenRange, chosenWithoutTraits } from '../../shared/predict/measuredRanges';
+import { faultsKey, setupOf } from '../../shared/pools/setup';
+import type { Timeouts } from '../../shared/predict/advice';
+import {
+  bestMeasured,
+  chosenRange,
+  chosenWithoutTraits,
+  type JudgedRange,
+} from '../../shared/predict/measuredRanges';
 import { whyAllUnstable } from '../../shared/predict/stability';
 import { withoutTraitsInWords } from '../../shared/predict/unstatedTraits';
 import type { BestRange } from '../../shared/results/runs/comparison';
 import { describeExperiment } from '../../shared/predict/description';
 import { risks } from '../predict/predict';
 
+/** Returns what runs must share to be judged together: all but their design. */
+function conditionsOf(result: Result): string {
+  const setup = setupOf(result.experiment);
+  const { stalls, writesPerSecond } = setup.settings;
+  const method = [taskOf(result.experiment), wayOf(result)];
+  return canonical([clusterKey(setup), faultsKey(setup.own), stalls, writesPerSecond, method]);
+}
+
 /**
- * Names the best of several runs by the rule and in the words of the Live screen. Returns null unless each run has
- * other timeouts and they differ in nothing else, or if the trials are too few.
+ * Names the best of the runs on the baseline's hardware, by the rule and in the words of the Live screen. Returns null
+ * unless each run has another design and they differ in nothing else, or if the trials are too few.
  */
 export async function bestRun(results: readonly Result[], baseline: Result): Promise<BestRange | null> {
-  const kinds = (keyOf: (result: Result) => unknown): number =>
-    new Set(results.map((result) => canonical(keyOf(result)))).size;
-  const areRivals =
+  const own = statementOf(baseline.experiment);
+  const designs = results.map((result) => designBeside(result, own));
+  const areDesigns =
     KIND_TRAITS[baseline.experiment.kind].elects &&
-    results.every((result) => competes(result, baseline)) &&
-    kinds((result) => [taskOf(result.experiment), wayOf(result)]) === 1 &&
-    kinds(({ experiment }) => timeoutsOf(experiment.cluster)) === results.length;
-  if (!areRivals) return null;
-  const judged = await Promise.all(
-    results.map(async (result) => {
+    new Set(results.map(conditionsOf)).size === 1 &&
+    new Set(designs.map(designKey)).size === results.length;
+  if (!areDesigns || designs.filter((design) => areRivals(design, own)).length < 2) return null;
+  const all = await Promise.all(
+    results.map(async (result): Promise<JudgedDesign> => {
       const { experiment } = result;
-      return judgedRange(result, await risks(describeExperiment(experiment), experiment.kind), null);
+      const judged = judgedRange(result, await risks(describeExperiment(experiment), experiment.kind), null);
+      return { ...judged, settings: designBeside(result, own), experiment };
     }),
   );
-  const unstable = judged.filter(({ risk }) => risk === 'unstable').map(({ id }) => id);
+  const judged = all.filter(({ settings }) => areRivals(settings, own));
+  const differences = differencesOf(judged);
+  const differing = ({ id }: JudgedRange) => differences[judged.findIndex((one) => one.id === id)] ?? [];
+  const unstable = all.filter(({ risk }) => risk === 'unstable').map(({ id }) => id);
   const verdict = bestMeasured(judged);
-  const enough = chosenWithoutTraits(judged);
+  const chosen = verdict && chosenRange(verdict);
+  const enough = chosenWithoutTraits(
+    judged.filter(({ settings }) => sameCurve(settings, chosen?.settings ?? own)),
+  );
   const withTraits = (why: string, advised: Timeouts | null): string =>
     enough === null ? why : `${why} ${withoutTraitsInWords(enough, advised)}`;
   const whyNone =
-    whyAllUnstable(judged) ?? (verdict?.losers.length === judged.length ? whyNoneIsLeft(verdict) : null);
+    whyAllUnstable(judged) ??
+    (verdict?.losers.length === judged.length ? whyNoneIsLeft(verdict, differing) : null);
   if (whyNone !== null) {
     return {
       headline: 'No range is recommended.',
@@ -49,13 +81,21 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
       unstable,
     };
   }
-  const chosen = verdict && chosenRange(verdict);
   if (!chosen) return null;
-  const current = timeoutsOf(baseline.experiment.cluster);
-  const { headline, why } = verdictInWords(verdict, { chosen, current, recommended: null });
+  const { headline, why } = verdictInWords(verdict, {
+    chosen,
+    currentId: baseline.id,
+    differencesOf: differing,
+  });
+  const hardware = hardwareInWords(
+    chosen,
+    all.filter((design) => !judged.includes(design)),
+  );
   return {
     headline: `${headline}.`,
-    why: withTraits(why, chosen.timeouts),
+    why: [withTraits(why, chosen.timeouts), lostProtectionInWords(own, chosen.settings), hardware]
+      .filter(Boolean)
+      .join(' '),
     best: verdict.best.map(({ id }) => id),
     losers: verdict.losers.map(({ range }) => range.id),
     unstable,

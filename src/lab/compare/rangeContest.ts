@@ -1,12 +1,15 @@
 import { comparedTrials } from '../../shared/results/timeLimits';
 import type { Counts } from '../../shared/basics/estimates';
+import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { areRivals } from '../../shared/pools/design';
 import { timeoutsOf } from '../../shared/predict/advice';
 import {
   bestMeasured,
   exchangeIn,
   isWorthMedian,
   measuredFigures,
+  type JudgedRange,
   type Loser,
   type RangesVerdict,
 } from '../../shared/predict/measuredRanges';
@@ -16,9 +19,10 @@ import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/seque
 import type { SummaryBuilder } from '../trial/summary';
 
 export interface Contestant {
+  readonly settings: ClusterSettings;
   readonly experiment: Experiment;
   readonly risks: Risks;
-  /** The range's trials so far, including those of earlier runs. */
+  /** The design's trials so far, including those of earlier runs. */
   readonly trials: SummaryBuilder;
 }
 
@@ -30,10 +34,16 @@ const LOOK_EVERY = 10;
  */
 const MEDIAN_MARGIN = 1.02;
 
-/** The running comparison of two timeout ranges: which is better, and whether more trials are needed to say so. */
+/**
+ * The running comparison of designs: which is best on the hardware of the first, and whether more trials are needed to
+ * say so. A design with other hardware cannot win, and only has to be told apart from the first.
+ */
 export class RangeContest {
   #sinceLook = 0;
-  /** The range that a sequential test has shown to be better. Later trials can undo its win. */
+  readonly #rivals: readonly Contestant[];
+  /** The designs with other hardware that no sequential test has told apart from the first design yet. */
+  #untold: readonly Contestant[];
+  /** The design that sequential tests have shown to beat every rival. Later trials can undo its win. */
   #proven: Contestant | undefined;
   #isDecided = false;
   #lacksTrials = true;
@@ -46,9 +56,15 @@ export class RangeContest {
     private readonly ranges: readonly Contestant[],
     private readonly target: number | null,
     private readonly isLate: () => boolean = () => false,
-  ) {}
+  ) {
+    this.#rivals = ranges.filter(({ settings }) => areRivals(settings, ranges[0]?.settings ?? settings));
+    this.#untold = ranges.filter((range) => !this.#rivals.includes(range));
+  }
 
-  /** Whether each range has its minimum of trials, and one loses by a sequential test and by all trials since. */
+  /**
+   * Whether each design has its minimum of trials, all rivals but one lose by a sequential test and by all trials since,
+   * and other hardware is told apart.
+   */
   get isDecided(): boolean {
     return this.#isDecided;
   }
@@ -70,19 +86,19 @@ export class RangeContest {
     this.#look();
   }
 
-  /** Returns the better range, or undefined if the ranges tie or the trials are too few for a verdict. */
+  /** Returns the best rival, or undefined if several tie or the trials are too few for a verdict. */
   get winner(): Contestant | undefined {
     return this.#winnerOf(this.#verdict());
   }
 
   #winnerOf(verdict: RangesVerdict | null): Contestant | undefined {
     const [best, tied] = verdict?.best ?? [];
-    return best === undefined || tied !== undefined ? undefined : this.ranges[Number(best.id)];
+    return best === undefined || tied !== undefined ? undefined : this.#rivals[Number(best.id)];
   }
 
   #verdict(): RangesVerdict | null {
     return bestMeasured(
-      this.ranges.map(({ experiment, risks, trials }, at) => ({
+      this.#rivals.map(({ experiment, risks, trials }, at) => ({
         id: String(at),
         timeouts: timeoutsOf(experiment.cluster),
         ...risks,
@@ -97,27 +113,47 @@ export class RangeContest {
     if (this.ranges.some(isShort)) return;
     const verdict = this.#verdict();
     const winner = this.#winnerOf(verdict);
-    const [lost] = verdict?.losers ?? [];
-    if (winner !== undefined && lost !== undefined && winner !== this.#proven && this.#isProven(lost, winner))
+    if (
+      winner !== undefined &&
+      winner !== this.#proven &&
+      verdict?.losers.every((lost) => this.#isProven(lost))
+    )
       this.#proven = winner;
-    // If both ranges lose, it is for being unstable or fragile, which no trial changes.
-    this.#isDecided = winner === undefined ? verdict?.best.length === 0 : winner === this.#proven;
+    // If all rivals lose, it is for being unstable or fragile, which no trial changes.
+    const isSettled = winner === undefined ? verdict?.best.length === 0 : winner === this.#proven;
+    this.#untold = this.#untold.filter((other) => !this.#differsFromFirst(other));
+    this.#isDecided = (isSettled || this.#rivals.length === 1) && this.#untold.length === 0;
     const mayFindBest = verdict !== null && exchangeIn(verdict)?.isTradeOff === false;
-    this.#lacksTrials = winner !== undefined || this.#proven !== undefined || mayFindBest;
+    this.#lacksTrials = !isSettled && (winner !== undefined || this.#proven !== undefined || mayFindBest);
   }
 
-  #isProven(lost: Loser, winner: Contestant): boolean {
-    const loser = this.ranges[Number(lost.range.id)];
+  #differsFromFirst(other: Contestant): boolean {
+    const [first = other] = this.ranges;
+    const tests = this.ranges.length - this.#rivals.length;
+    const isWorse = (a: Contestant, b: Contestant): boolean =>
+      hasHigherRate(splitsOf(a), splitsOf(b), tests) || hasLongerP99(downtimesOf(a), downtimesOf(b), tests);
+    return first.risks.risk !== other.risks.risk || isWorse(first, other) || isWorse(other, first);
+  }
+
+  #isProven(lost: Loser): boolean {
+    const loser = this.#rivals[Number(lost.range.id)];
+    // Each of the other rivals could beat the best design by chance, so their tests share the risk.
+    const tests = this.#rivals.length - 1;
+    const winnersAmong = (ranges: readonly JudgedRange[]) =>
+      ranges.flatMap(({ id }) => this.#rivals[Number(id)] ?? []);
     // A fragile range cannot become the best, whatever further trials show.
     if (loser === undefined || lost.range.isFragile) return true;
     switch (lost.loss) {
       case 'splits':
-        return (
-          hasHigherRate(splitsOf(loser), splitsOf(winner)) &&
-          lost.to.some((rival) => isWorthMedian(lost.range, { ...rival, p50Ms: MEDIAN_MARGIN * rival.p50Ms }))
-        );
+        return winnersAmong(
+          lost.to.filter((rival) =>
+            isWorthMedian(lost.range, { ...rival, p50Ms: MEDIAN_MARGIN * rival.p50Ms }),
+          ),
+        ).some((winner) => hasHigherRate(splitsOf(loser), splitsOf(winner), tests));
       case 'p99':
-        return hasLongerP99(downtimesOf(loser), downtimesOf(winner));
+        return winnersAmong(lost.to).some((winner) =>
+          hasLongerP99(downtimesOf(loser), downtimesOf(winner), tests),
+        );
       // Stability does not depend on the trials, and the verdict on a target is a sequential test itself.
       case 'unstable':
       case 'unproven':

@@ -19,7 +19,7 @@ export interface SideBySideOptions extends Pick<
   readonly isDecided: () => boolean;
 }
 
-/** Number of trials after which a cluster with a process per node gives way to the other run. */
+/** Number of trials after which a cluster with a process per node gives way to another run. */
 const TURN_TRIALS = 10;
 
 /**

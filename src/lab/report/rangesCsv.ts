@@ -85,7 +85,7 @@ export async function rangesCsv(
       const chosen = verdict && recommendedRange(verdict, results);
       return rangeRows(rivals).map(({ measured, ...row }) => ({
         ...row,
-        label: [row.label, ...(measured ? (labels[pools.indexOf(measured)] ?? []) : [])].join(', '),
+        differences: measured ? (labels[pools.indexOf(measured)] ?? []) : [],
         measured,
         standing: standingIn(verdict, row.id),
         isRecommended: row.id === chosen?.id,

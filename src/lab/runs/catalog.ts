@@ -9,7 +9,8 @@ import { withJudged } from '../../shared/experiment/liveSettings';
 import { stretchOf } from '../../shared/experiment/stretching';
 import { methodOf, taskOf } from '../../shared/pools/method';
 import { hasTrials, isMeasuredRun } from '../../shared/pools/result';
-import { beyondSetup, clusterKey, setupKey, setupOf } from '../../shared/pools/setup';
+import { clusterKey } from '../../shared/pools/design';
+import { beyondSetup, setupKey, setupOf } from '../../shared/pools/setup';
 import { nameResults } from '../../shared/results/naming';
 import {
   LISTED_PATHS,

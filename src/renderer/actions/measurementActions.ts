@@ -10,6 +10,7 @@ import {
 } from '@lucide/vue';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { defaultSeed } from '../../shared/experiment/seed';
+import { changeFrom } from '../../shared/pools/design';
 import { drawsSeed } from '../state/experiments/draft';
 import { useDraftStore } from '../state/experiments/draftStore';
 import { useSweepStore } from '../state/experiments/sweepStore';
@@ -18,7 +19,7 @@ import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timelineStore';
 import { useTuningStore } from '../state/tuning/tuningStore';
-import { duration, rangeInWords } from '../basics/format';
+import { duration, plural } from '../basics/format';
 import { useAnswerStore } from '../state/subject/answerStore';
 import type { Offer } from '../state/subject/offer';
 import { useVerdictStore } from '../state/subject/verdictStore';
@@ -30,9 +31,9 @@ import type { LabAction } from './action';
 
 const ABOUT_OFFER: Readonly<Record<Offer['kind'], string>> = {
   compare:
-    'Crashes leaders on real nodes with the current range and another, side by side and without faults. It continues by itself while the trials are too few. A range that is clearly better is applied.',
-  more: 'Adds trials to both tied ranges. A range that turns out clearly better is applied.',
-  use: 'Applies the range that the verdict advises.',
+    'Crashes leaders on real nodes with the current design, the recommended range and the offered changes, side by side and without faults. It continues by itself while the trials are too few. A design that is clearly best on the same hardware is applied.',
+  more: 'Adds trials to the tied designs. One that turns out clearly best is applied.',
+  use: 'Applies the design that the verdict advises.',
   measure: 'Measures the current range on real nodes, without the live cluster’s faults.',
   settle:
     'Crashes leaders on real nodes with the recommended range: until your target is met or missed, or without a target until the split-vote rate is known to ± 1 point from at least 1,000 trials.',
@@ -52,11 +53,13 @@ export function measurementActions() {
   const sweeps = useSweepStore();
   const form = useDraftStore();
 
-  /** Names a range by its timeouts, or by its heartbeat if the timeouts are those in use. */
-  const nameOf = (settings: ClusterSettings): string =>
-    rangeInWords(settings) === rangeInWords(tuning.settings)
-      ? `heartbeat ${settings.heartbeatMs} ms`
-      : rangeInWords(settings);
+  const nameOf = (design: ClusterSettings): string => changeFrom(tuning.healthy.settings, design);
+
+  function compareTitle(rivals: readonly ClusterSettings[]): string {
+    const [first] = rivals;
+    if (first === undefined) return 'Compare ranges';
+    return `Compare with ${rivals.length === 1 ? nameOf(first) : plural(rivals.length, 'design')}`;
+  }
 
   const ofRanges = (nth: number): Omit<LabAction, 'id' | 'title' | 'about'> => ({
     group: 'Measure',
@@ -90,8 +93,7 @@ export function measurementActions() {
       id: 'useRecommended',
       get title() {
         const { offer } = verdicts;
-        if (offer.kind === 'compare')
-          return offer.rival ? `Compare with ${nameOf(offer.rival)}` : 'Compare ranges';
+        if (offer.kind === 'compare') return compareTitle(offer.rivals);
         if (offer.kind === 'more') return `Measure ${duration(verdicts.limitMs ?? null, 'coarse')} more`;
         if (offer.kind === 'measure')
           return tuning.faults === null ? 'Measure this range' : 'Measure without faults';
@@ -110,12 +112,12 @@ export function measurementActions() {
         const why =
           offer.kind === 'use'
             ? applying.blocked()
-            : 'rival' in offer
+            : 'rivals' in offer
               ? answers.incomparable
               : answers.blocked;
         if (why !== null) return why;
         if (view.screen !== 'live') return 'Open the Live screen to see the recommended range.';
-        if (offer.kind === 'compare' && offer.rival === null)
+        if (offer.kind === 'compare' && offer.rivals.length === 0)
           return 'The recommended range is being simulated.';
         const hasNoWork = offer.kind === 'settle' && offer.settings === null && answers.isSettled;
         return hasNoWork ? 'This range has enough trials.' : null;
@@ -141,7 +143,7 @@ export function measurementActions() {
     exportRanges: {
       id: 'exportRanges',
       title: 'Export comparison',
-      about: 'Saves the measured ranges as CSV, one row per range.',
+      about: 'Saves the measured rows of the table as CSV.',
       ...ofRanges(0),
     },
     exportRangeTrials: {

@@ -1,3 +1,4 @@
+import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { RangeComparison } from '../../shared/contract/calls';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -8,7 +9,7 @@ import type { Measurement } from './measurement';
 
 export type ComparedRange = RangeComparison['ranges'][number] & {
   readonly experiment: Experiment;
-  /** The live cluster with this range, including the stalls and the write rate that `experiment` lacks. */
+  /** The design, including the stalls and the write rate that `experiment` lacks. */
   readonly described: ClusterDescription;
 };
 
@@ -24,12 +25,12 @@ export interface CompareTask<C> {
 }
 
 export interface OpenedComparison<C> {
-  /** A run for each range that is not measured yet. */
+  /** A run for each design that is not measured yet. */
   readonly runs: readonly { readonly runId: string; readonly experiment: Experiment }[];
-  /** Resolves with the summaries of `runs`, and with the better range unless the verdict is a tie or lacks trials. */
+  /** Resolves with the summaries of `runs`, and with the best design on the first one's hardware, if one is best. */
   readonly compare: (
     task: CompareTask<C>,
-  ) => Promise<{ readonly summaries: readonly RunSummary[]; readonly better: Experiment | undefined }>;
+  ) => Promise<{ readonly summaries: readonly RunSummary[]; readonly better: ClusterSettings | undefined }>;
 }
 
 /**

@@ -6,7 +6,8 @@ import { issueInWords } from '../../shared/basics/issues';
 import { votersOf, type ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { connectivityOf } from '../../shared/cluster/reachability';
 import { NOT_IN_SLOW_MOTION } from '../../shared/cluster/slowMotion';
-import type { Retune } from '../../shared/cluster/settings';
+import type { ClusterSettings, Retune } from '../../shared/cluster/settings';
+import { retuneBetween } from '../../shared/cluster/retune';
 import type { RangeComparison } from '../../shared/contract/calls';
 import type { LabApi } from '../../shared/contract/contract';
 import {
@@ -25,8 +26,8 @@ import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/own
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
-import { NO_FAULTS, sameTimeouts } from '../../shared/pools/setup';
-import { timeoutsOf, timingAt, type Timeouts } from '../../shared/predict/advice';
+import { areRivals } from '../../shared/pools/design';
+import { NO_FAULTS } from '../../shared/pools/setup';
 import { describeLive } from '../../shared/predict/description';
 import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
@@ -75,9 +76,9 @@ interface Controls {
 
 /** Measures the live cluster or copies of it, and shows the latest measurement in windows. */
 export class MeasurementJob<C extends LiveCluster> {
-  /** The runs of the running or most recent measurement: two in a comparison that measures both ranges. */
+  /** The runs of the running or most recent measurement: one per design that a comparison measures. */
   private latest: readonly Measurement[] = [];
-  private compared: readonly Timeouts[] | null = null;
+  private compared: readonly ClusterSettings[] | null = null;
 
   readonly calls: Pick<LabApi, 'measure' | 'compareRanges' | 'stopMeasure'> = {
     measure: (request) => this.measure(request),
@@ -95,10 +96,13 @@ export class MeasurementJob<C extends LiveCluster> {
 
   /** The progress of the running or most recent measurement, or null before the first. */
   get progress(): Omit<MeasurementFrame, 'newTrials'> | null {
-    const [first, second] = this.latest;
+    const [first, ...others] = this.latest;
     if (first === undefined) return null;
     if (this.compared === null) return first.progress;
-    return { ...first.progress, comparison: { ranges: this.compared, second: second?.progress ?? null } };
+    return {
+      ...first.progress,
+      comparison: { designs: this.compared, others: others.map(({ progress }) => progress) },
+    };
   }
 
   get trials(): readonly TrialRecord[] {
@@ -148,7 +152,7 @@ export class MeasurementJob<C extends LiveCluster> {
       const { cluster, snapshot } = await this.readyCluster(opening, true);
       const request = { ...method, trials: DEFAULT_MAX_TRIALS, withoutFaults: true };
       const withExperiments = ranges.map((range) => {
-        const settings = { ...snapshot.settings, ...timingAt(range.timeouts, snapshot.settings) };
+        const { settings } = range;
         const described = describeLive({ ...settings, system: snapshot.system });
         return { ...range, described, experiment: experimentOn({ ...snapshot, settings }, request) };
       });
@@ -159,7 +163,7 @@ export class MeasurementJob<C extends LiveCluster> {
           const measurements = runs.map(({ runId, experiment }) => this.newMeasurement(runId, experiment));
           this.show(
             measurements,
-            ranges.map(({ timeouts }) => timeouts),
+            ranges.map(({ settings }) => settings),
           );
           await runTogether(measurements, signal, async (onProgress) => {
             this.live.setFastMode(true);
@@ -167,13 +171,18 @@ export class MeasurementJob<C extends LiveCluster> {
             const { summaries, better } = await compare(task).finally(() => {
               this.live.setFastMode(false);
             });
-            if (better !== undefined && !signal.aborted && !sameTimeouts(better.cluster, snapshot.settings))
-              await this.controls.retune(timingAt(timeoutsOf(better.cluster), snapshot.settings));
+            if (better !== undefined && !signal.aborted) await this.adopt(better, snapshot.settings);
             return summaries;
           });
         },
       } as const;
     });
+  }
+
+  /** Gives the live cluster a comparison's best design, unless that needs other hardware. */
+  private async adopt(best: ClusterSettings, live: ClusterSettings): Promise<void> {
+    const change = areRivals(best, live) ? retuneBetween(live, best) : null;
+    if (change !== null) await this.controls.retune(change);
   }
 
   private async stopMeasure(): Promise<void> {
@@ -224,7 +233,7 @@ export class MeasurementJob<C extends LiveCluster> {
   }
 
   /** Shows measurements in all windows in place of the previous ones. */
-  private show(measurements: readonly Measurement[], compared: readonly Timeouts[] | null): void {
+  private show(measurements: readonly Measurement[], compared: readonly ClusterSettings[] | null): void {
     this.windows.each((feed) => {
       feed.forgetTrials();
     });

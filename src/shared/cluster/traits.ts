@@ -54,6 +54,13 @@ export function withTraits<T extends Traits>(settings: T, traits: Traits): T {
   return { ...replaced, ...statedTraits(traits) };
 }
 
+/** Returns the traits of a run as `own` states them. A trait that only `own` has counts as ruled out for the run. */
+export function traitsBeside(run: Traits, own: Traits): Traits {
+  const [ran, has] = [activeTraits(run), activeTraits(own)];
+  const lacking = TRAIT_KEYS.filter((key) => key in has && !(key in ran));
+  return { ...statedTraits(own), ...stating(lacking, false), ...ran };
+}
+
 /** Returns a phrase for each stated trait, such as `TCP` and `no blocking writes`. */
 export function traitsInWords({ transport = null, blockingWrites = null }: Traits): string[] {
   return [

@@ -3,10 +3,10 @@ import { actionSchema } from '../cluster/action';
 import { clientCommandSchema, type CommandOutcome } from '../cluster/clientCommand';
 import { logRangeSchema, type EntryHolders } from '../cluster/logView';
 import type { ManualElection } from '../cluster/manualElection';
-import { retuneSchema, type ClusterSettings } from '../cluster/settings';
+import { liveSettingsSchema, retuneSchema, type ClusterSettings } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import type { Diagnosis } from '../diagnosis/diagnosis';
-import { adviceRequestSchema, timeoutsSchema, type Advice, type Recommendation } from '../predict/advice';
+import { adviceRequestSchema, type Advice, type Recommendation } from '../predict/advice';
 import { curveRequestSchema, type CurveLine } from '../predict/curve';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { TradeOff } from '../predict/tradeOff';
@@ -100,17 +100,19 @@ const trialsOfSchema = z.union([z.strictObject({ runId: runIdSchema }), sweepCel
 export type TrialsOf = Readonly<z.infer<typeof trialsOfSchema>>;
 const poolSchema = z.array(trialsOfSchema).min(1).readonly();
 
+/** The current design, the recommended range and two offered changes. */
+export const MOST_DESIGNS = 4;
 const comparedRangeSchema = z.strictObject({
-  timeouts: timeoutsSchema,
-  /** Runs and sweep cells with this range and the same other settings, whose trials count towards the verdict. */
+  settings: liveSettingsSchema,
+  /** Runs and sweep cells with these settings, whose trials count towards the verdict. */
   earlier: z.array(trialsOfSchema).readonly(),
-  /** Whether the earlier trials suffice, so that the range is not measured again. */
+  /** Whether the earlier trials suffice, so that the design is not measured again. */
   isMeasured: z.boolean(),
 });
 const rangeComparisonSchema = z
   .strictObject({
-    /** The live cluster's range, and its rival. Both are measured on new clusters, without the live one's faults. */
-    ranges: z.array(comparedRangeSchema).length(2).readonly(),
+    /** The live cluster's design, and then the others. All are measured on new clusters, without faults. */
+    ranges: z.array(comparedRangeSchema).min(2).max(MOST_DESIGNS).readonly(),
     crash: measurementRequestSchema.shape.crash,
     fast: measurementRequestSchema.shape.fast,
     flush: measurementRequestSchema.shape.flush,

@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import type { ClusterSettings } from '../cluster/settings';
 import type { Experiment } from '../experiment/experiment';
 import { crashModeSchema, MAX_TRIALS, seedSchema } from '../experiment/fields';
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import { precisionSchema } from '../experiment/precision';
-import type { Timeouts } from '../predict/advice';
 import type { EndsBy } from '../results/progress';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
@@ -87,12 +87,12 @@ export interface MeasurementProgress {
   readonly problem: string | null;
 }
 
-/** The progress of the latest measurement, which may be a comparison of two timeout ranges. */
+/** The progress of the latest measurement, which may be a comparison of designs. */
 export interface MeasurementFrame extends MeasurementProgress {
   readonly comparison?: {
-    /** The live cluster's range at the start, and its rival. */
-    readonly ranges: readonly Timeouts[];
-    /** The second run, or null if one range is not measured again. `newTrials` holds the trials of both runs. */
-    readonly second: Omit<MeasurementProgress, 'newTrials'> | null;
+    /** The live cluster's design at the start, and then the others. */
+    readonly designs: readonly ClusterSettings[];
+    /** The runs after the first. `newTrials` holds the trials of all runs. */
+    readonly others: readonly Omit<MeasurementProgress, 'newTrials'>[];
   };
 }

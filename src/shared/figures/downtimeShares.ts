@@ -1,4 +1,4 @@
-import { duration, percent, percentTick, plural } from '../basics/format';
+import { duration, inSeries, percent, percentTick, plural } from '../basics/format';
 import { ecdf, niceStep, type Histogram, type Step } from '../basics/histogram';
 import { hasEveryTrial, type DowntimeSpread } from '../results/spread';
 import type { Tested } from '../settings/columns';
@@ -21,9 +21,9 @@ interface RangeSpread extends NamedSpread {
 }
 
 export interface DowntimeShares extends RangeSpread {
-  /** The distribution that is compared with `spread`, or null. */
-  readonly rival: RangeSpread | null;
-  /** Predicted downtimes of `name`, in ascending order. They are drawn unless two measured distributions are. */
+  /** The distributions that are compared with `spread`. */
+  readonly rivals: readonly RangeSpread[];
+  /** Predicted downtimes of `name`, in ascending order. They are drawn unless it is measured and has a rival. */
   readonly predictedMs: readonly number[];
   readonly prediction: Tested;
   /** The pinned runs. The legend has their labels, and the data their names. */
@@ -41,17 +41,19 @@ const MANUAL_REACH = 3;
 /** Index of the first series style for pinned runs, the first with a dash pattern, which sets them apart from measured ranges. */
 const FIRST_PINNED_LOOK = 1;
 
+/** Returns a measured distribution's entry in the legend. */
+export const measuredName = ({ name }: NamedSpread): string => `${name}, measured`;
+
 /** Overlays histograms of downtime with common bins, each as shares of its own trials. Also returns those bins. */
 export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart; readonly bins: Histogram } {
-  const { name, colour, spread, tested, rival, prediction, pinned } = figure;
+  const { name, colour, spread, tested, rivals, prediction, pinned } = figure;
   const predictedName = `${name}, predicted`;
   const manualMs = figure.manualMs.toSorted((a, b) => a - b);
-  const rivalSteps = rival?.spread.steps ?? [];
-  const isComparison = spread.steps.length > 0 && rivalSteps.length > 0;
+  const isComparison = spread.steps.length > 0 && rivals.some((rival) => rival.spread.steps.length > 0);
   const predicted = isComparison ? [] : ecdf(figure.predictedMs, PREDICTED_STEPS);
   const series = [
     { name, steps: spread.steps },
-    { name: rival?.name ?? '', steps: rivalSteps },
+    ...rivals.map((rival) => ({ name: rival.name, steps: rival.spread.steps })),
     { name: predictedName, steps: predicted },
     ...pinned.map((run) => ({ name: run.label, steps: run.spread.steps })),
   ];
@@ -106,12 +108,12 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       bins: hasEveryTrial(one.spread) ? { ...bins, counts } : bins,
     };
   };
-  const names = isComparison ? `${name} and ${rival?.name ?? ''}` : name;
+  const names = inSeries([name, ...(isComparison ? rivals.map((rival) => rival.name) : [])]);
   const chart: Chart = {
     title: 'Downtime',
     about: '',
     sources: () => {
-      const measured = [figure, ...(rival ? [rival] : []), ...pinned].flatMap((one) =>
+      const measured = [figure, ...rivals, ...pinned].flatMap((one) =>
         one.tested && one.spread.trials > 0 ? { ...one.tested, trials: one.spread.trials } : [],
       );
       const drawn = predicted.length > 0 ? [...measured, prediction] : measured;
@@ -128,8 +130,10 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       words: percent,
     },
     layers: [
-      { kind: 'bars', name: `${name}, measured`, points: bars, barWidth: width, colour },
-      outline(rivalSteps, { name: `${rival?.name ?? ''}, measured`, colour: rival?.colour ?? colour }),
+      { kind: 'bars', name: measuredName(figure), points: bars, barWidth: width, colour },
+      ...rivals.map((rival) =>
+        outline(rival.spread.steps, { name: measuredName(rival), colour: rival.colour }),
+      ),
       outline(predicted, { name: predictedName, colour, dash: [4, 3] }),
       ...pinned.map((run, i) =>
         outline(run.spread.steps, { name: run.label, ...runLook(FIRST_PINNED_LOOK + i) }),
@@ -156,7 +160,7 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
     data: () =>
       distributionData([
         binned({ name: 'measured', spread, tested }),
-        ...(rival === null ? [] : [binned(rival)]),
+        ...rivals.map(binned),
         {
           name: 'predicted',
           tested: prediction,

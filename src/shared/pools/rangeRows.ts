@@ -1,12 +1,15 @@
 import { rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
-import { settingsOf } from '../experiment/liveSettings';
+import { medianOf } from '../delays/delayTail';
+import { predictedWrite } from '../experiment/chargedWrites';
+import { statementOf } from '../experiment/liveSettings';
 import { timeoutsOf } from '../predict/advice';
 import { measuredFigures, type JudgedRange, type RangesVerdict } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
 import type { Forecast } from '../predict/forecast';
 import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
+import { designKey, differencesOf } from './design';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
 
@@ -23,15 +26,19 @@ export type Standing = 'best' | 'tied' | 'loses';
 export interface RangeRow {
   readonly id: string;
   readonly label: string;
-  /** Differences that the label omits, such as the heartbeat; may be empty. */
+  /** Phrases for the settings, other than the range and heartbeat, that tell the row from the others. */
+  readonly differences?: readonly string[];
+  /** The heartbeat and the method, where they differ; may be empty. */
   readonly detail: string;
   /** The part of `detail` that says how a range was measured; may be empty. */
   readonly way?: string;
-  /** Undefined for a row that stands for a run rather than a range. */
+  /** Undefined for a row that stands for a run rather than a design. */
   readonly settings?: ClusterSettings;
   readonly isCurrent?: boolean;
-  /** Whether this is the one range that the lab advises, by measurement or else by prediction. */
+  /** Whether this is the one design that the lab advises, by measurement or else by prediction. */
   readonly isRecommended?: boolean | undefined;
+  /** The gain and the cost of an offered change, as a sentence. Undefined for other rows. */
+  readonly offer?: string | undefined;
   /** Whether the row ties with others, but the measurements confirm that it is the one to use. */
   readonly isConfirmed?: boolean;
   /** Whether the row is still gaining trials. */
@@ -45,7 +52,7 @@ export interface RangeRow {
   readonly forecast?: Forecast | undefined;
   /** The colour of the row's range in charts. */
   readonly colour?: ColourName | undefined;
-  /** The row's measured results, or null for a current or recommended range that has no trials yet. */
+  /** The row's measured results, or null for a current, recommended or offered design that has no trials yet. */
   readonly measured:
     | (Pick<Result, 'of' | 'name' | 'startedAt' | 'experiment'> & {
         readonly unknownSettings?: readonly string[] | undefined;
@@ -55,15 +62,23 @@ export interface RangeRow {
     | null;
 }
 
-/** Builds a row for each pool and each unmeasured range, ordered by their timeouts. */
+/** Returns a row's whole name: "150–300 ms, PreVote". */
+export function rowName({ label, differences = [] }: RangeRow): string {
+  return [label, ...differences].join(', ');
+}
+
+/** Builds a row for each pool and each unmeasured design, in an order that does not depend on the current design. */
 export function rangeRows(
   pools: readonly Pool[],
   unmeasured: readonly ClusterSettings[] = [],
 ): (RangeRow & { readonly settings: ClusterSettings; readonly measured: Pool | null })[] {
   const all = [
     ...unmeasured.map((settings) => ({ settings, pool: null })),
-    ...pools.map((pool) => ({ settings: settingsOf(pool.experiment), pool })),
-  ].sort((a, b) => byTimeouts(a.settings, b.settings));
+    ...pools.map((pool) => ({ settings: statementOf(pool.experiment), pool })),
+  ].sort((a, b) => byDesign(a.settings, b.settings));
+  const differences = differencesOf(
+    all.map(({ settings, pool }) => ({ settings, experiment: pool?.experiment })),
+  );
   const hasOneHeartbeat = new Set(all.map(({ settings }) => settings.heartbeatMs)).size === 1;
   const isWayObvious =
     new Set(pools.map(wayOf)).size === 1 &&
@@ -71,8 +86,9 @@ export function rangeRows(
   return all.map(({ settings, pool }, at) => {
     const way = pool === null || isWayObvious ? '' : wayOf(pool);
     return {
-      id: pool?.id ?? String(at),
+      id: pool?.id ?? designKey(settings),
       label: rangeInWords(timeoutsOf(settings)),
+      differences: differences[at] ?? [],
       detail: [!hasOneHeartbeat && `heartbeat ${settings.heartbeatMs} ms`, way].filter(Boolean).join(', '),
       way,
       settings,
@@ -81,14 +97,26 @@ export function rangeRows(
   });
 }
 
-function byTimeouts(a: ClusterSettings, b: ClusterSettings): number {
-  return a.electionTimeoutMinMs - b.electionTimeoutMinMs || a.electionTimeoutMaxMs - b.electionTimeoutMaxMs;
+const SORTED_BY: readonly ((design: ClusterSettings) => number | boolean)[] = [
+  ({ nodes }) => nodes,
+  (design) => -medianOf(predictedWrite(design)),
+  ({ transport }) => transport !== 'tcp',
+  ({ blockingWrites }) => blockingWrites !== true,
+  ({ preVote }) => preVote,
+  ({ checkQuorum }) => checkQuorum,
+  ({ electionTimeoutMinMs }) => electionTimeoutMinMs,
+  ({ electionTimeoutMaxMs }) => electionTimeoutMaxMs,
+  ({ heartbeatMs }) => heartbeatMs,
+];
+
+function byDesign(a: ClusterSettings, b: ClusterSettings): number {
+  return SORTED_BY.map((valueOf) => Number(valueOf(a)) - Number(valueOf(b))).find((gap) => gap !== 0) ?? 0;
 }
 
 /**
  * Returns the pools that have the most common method and machine, since others cannot be compared with them.
  *
- * @param candidates pools that differ only in their timeouts and method, newest first
+ * @param candidates pools that differ only in their software and method, newest first
  * @param isOwn selects the pools that a new measurement would join. They are preferred if they can be compared.
  */
 export function comparablePools(

@@ -1,7 +1,5 @@
 import { duration, inSeries, percent, plural, rangeInWords } from '../basics/format';
-import { same } from '../basics/same';
 import { failureCasesInWords } from '../predict/failureCase';
-import type { Timeouts } from '../predict/advice';
 import { settingInWords } from '../predict/adviceFigures';
 import {
   exceedsBeyondChance,
@@ -14,6 +12,7 @@ import {
 } from '../predict/measuredRanges';
 import { instabilityInWords } from '../predict/stability';
 import { SAME_P99 } from '../results/rangeRule';
+import { designInWords } from './design';
 
 export interface VerdictWords {
   /** The result, without a full stop. */
@@ -24,9 +23,12 @@ export interface VerdictWords {
 /** A verdict's range to use, and the ranges that the user would compare it with. */
 export interface VerdictSubjects {
   readonly chosen: JudgedRange;
-  readonly current: Timeouts;
-  /** The range that the prediction recommends, or null. */
-  readonly recommended: Timeouts | null;
+  /** The id of the current range, if it is measured. */
+  readonly currentId: string | undefined;
+  /** The id of the range that the prediction recommends, if it is measured. */
+  readonly recommendedId?: string | undefined;
+  /** Returns the phrases that tell a range's design from the others. Defaults to none. */
+  readonly differencesOf?: (range: JudgedRange) => readonly string[];
   /** The range that ties with `chosen`, if that tie confirms the recommendation. See `confirmedAgainst`. */
   readonly confirmedAgainst?: JudgedRange | undefined;
   /** Returns a range's predicted p99 downtime on a bad day, ms, if the table beside the verdict shows one. */
@@ -37,18 +39,26 @@ interface Context extends VerdictSubjects {
   readonly nameOf: (range: JudgedRange) => string;
 }
 
-/** Returns a function that names a range by its timeouts, and by its heartbeat too if another has the same ones. */
-function namesIn({ best, losers }: RangesVerdict): Context['nameOf'] {
+/** Returns a function that names a range by its timeouts and design, and by its heartbeat too if another has that name. */
+function namesIn(
+  { best, losers }: RangesVerdict,
+  differencesOf: VerdictSubjects['differencesOf'] = () => [],
+): Context['nameOf'] {
   const all = [...best, ...losers.map(({ range }) => range)];
-  return ({ timeouts }) => {
-    const isAmbiguous = all.filter((one) => rangeInWords(one.timeouts) === rangeInWords(timeouts)).length > 1;
-    return (isAmbiguous ? settingInWords : rangeInWords)(timeouts);
+  const named = (range: JudgedRange, inWords: typeof settingInWords = rangeInWords): string =>
+    designInWords(inWords(range.timeouts), differencesOf(range));
+  return (range) => {
+    const isAmbiguous = all.filter((one) => named(one) === named(range)).length > 1;
+    return isAmbiguous ? named(range, settingInWords) : named(range);
   };
 }
 
 /** Says why each range loses, for a verdict whose last ranges were fragile. */
-export function whyNoneIsLeft(verdict: RangesVerdict): string {
-  const nameOf = namesIn(verdict);
+export function whyNoneIsLeft(
+  verdict: RangesVerdict,
+  differencesOf?: VerdictSubjects['differencesOf'],
+): string {
+  const nameOf = namesIn(verdict, differencesOf);
   return sentences(
     ...verdict.losers.map((lost) => whyLost(lost, { chosen: lost.range, nameOf })),
     'Try a range whose maximum is twice its minimum.',
@@ -58,11 +68,11 @@ export function whyNoneIsLeft(verdict: RangesVerdict): string {
 /** Words a verdict. A figure that seems to speak against it is named as a cost, or as within chance. */
 export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
   const { best, losers } = verdict;
-  const { chosen, current, recommended } = subjects;
-  const nameOf = namesIn(verdict);
+  const { chosen, currentId, recommendedId } = subjects;
+  const nameOf = namesIn(verdict, subjects.differencesOf);
   const context = { ...subjects, nameOf };
-  const lostAt = (timeouts: Timeouts | null) => losers.find(({ range }) => same(range.timeouts, timeouts));
-  const lostCurrent = lostAt(current);
+  const lostAt = (id: string | undefined) => losers.find(({ range }) => range.id === id);
+  const lostCurrent = lostAt(currentId);
   // A loser with the fewest split votes looks like the winner, so its loss is always explained.
   const tempting = losers.find(({ range }) =>
     best.every(({ splits }) => exceedsBeyondChance(splits, range.splits)),
@@ -73,7 +83,7 @@ export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects
   const tied = best.filter((range) => range !== chosen);
   const [other] = tied;
   if (other === undefined) {
-    const lost = lostCurrent ?? lostAt(recommended) ?? losers.at(-1);
+    const lost = lostCurrent ?? lostAt(recommendedId) ?? losers.at(-1);
     return {
       headline: `${nameOf(chosen)} is best`,
       why: sentences(lost && whyBest(lost, context), explainedBeside(lost)),
@@ -90,16 +100,17 @@ export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects
     };
 
   const exchange = exchangeIn(verdict);
-  const keeping = same(chosen.timeouts, current) ? 'keeping ' : '';
-  const rivals = tied.length === 1 ? nameOf(other) : plural(tied.length, 'range');
+  const keeping = chosen.id === currentId ? 'keeping ' : '';
+  const noun = best.some((range) => subjects.differencesOf?.(range).length) ? 'design' : 'range';
+  const rivals = tied.length === 1 ? nameOf(other) : plural(tied.length, noun);
   const undecided = exchange === null ? `${nameOf(chosen)} ties with ${rivals}` : 'No clear best yet';
   return {
-    headline: exchange?.isTradeOff ? `A trade-off between ${plural(best.length, 'range')}` : undecided,
+    headline: exchange?.isTradeOff ? `A trade-off between ${plural(best.length, noun)}` : undecided,
     why: sentences(
       exchange === null ? whyAlike(best) : exchangeInWords(exchange, best, context),
       lostCurrent && whyLost(lostCurrent, context),
       explainedBeside(lostCurrent),
-      same(chosen.timeouts, recommended) && `The prediction favours ${keeping}${nameOf(chosen)}.`,
+      chosen.id === recommendedId && `The prediction favours ${keeping}${nameOf(chosen)}.`,
     ),
   };
 }
@@ -148,8 +159,10 @@ function gainOver({ range, loss, to }: Loser, best: JudgedRange): string | null 
     : null;
 }
 
-/** Lists the figures in which a range is worse than another; '' if there is none. */
-function costOf(range: JudgedRange, other: JudgedRange): string {
+const costOf = (range: JudgedRange, other: JudgedRange): string => inSeries(costsOf(range, other));
+
+/** Lists the figures in which a range is worse than another. */
+export function costsOf(range: JudgedRange, other: JudgedRange): string[] {
   // The difference is that of the rounded medians, which the table shows.
   const longerMs = Math.round(range.p50Ms) - Math.round(other.p50Ms);
   const costs = [
@@ -158,7 +171,7 @@ function costOf(range: JudgedRange, other: JudgedRange): string {
       `a p99 ${duration(range.p99.value - other.p99.value)} longer`,
     exceedsBeyondChance(range.splits, other.splits) && splitsAgainst(range, other),
   ];
-  return inSeries(costs.filter((cost) => cost !== false));
+  return costs.filter((cost) => cost !== false);
 }
 
 /** Says whether the p99s of the best range and another are within chance, and how their bad days differ. */
@@ -227,7 +240,7 @@ function shorterP99(
 const differIn = (figure: 'splits' | 'p99', ranges: readonly JudgedRange[]): boolean =>
   ranges.some((a) => ranges.some((b) => exceedsBeyondChance(a[figure], b[figure])));
 
-const splitsAgainst = (range: JudgedRange, other: JudgedRange): string =>
+export const splitsAgainst = (range: JudgedRange, other: JudgedRange): string =>
   `${percent(range.splits.value)} split votes against ${percent(other.splits.value)}`;
 
 const pauseOf = ({ timeouts }: JudgedRange): number => timeouts.minMs - timeouts.heartbeatMs;

@@ -1,7 +1,7 @@
 import { cached } from '../basics/cache';
 import { machineSettingsOf } from '../cluster/machineSettings';
-import type { ClusterSettings, CommonSettings } from '../cluster/settings';
-import { activeTraits, statedTraits, withTraits } from '../cluster/traits';
+import type { ClusterSettings } from '../cluster/settings';
+import { statedTraits } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
@@ -11,7 +11,7 @@ import { timeoutsOf, withTimeouts } from '../predict/advice';
 import { OF_TRIALS, predictionBeside, type Tested } from '../settings/columns';
 import { nonDefaults } from '../settings/describe';
 import { JUDGED_PATHS, SETTINGS } from '../settings/settings';
-import { canonical, same } from '../basics/same';
+import { canonical } from '../basics/same';
 
 /** The settings, system and faults of a live cluster, by which measurements are matched to it. */
 export interface Setup {
@@ -88,24 +88,7 @@ export function hasFaults({ own }: Setup): boolean {
   return faultsKey(own) !== faultsKey(NO_FAULTS);
 }
 
-export function sameTimeouts(a: CommonSettings, b: CommonSettings): boolean {
-  return same(timeoutsOf(a), timeoutsOf(b));
-}
-
 /** Whether two setups are equal except for the election timeout range and the heartbeat interval. */
 export function sameButTimeouts(a: Setup, b: Setup): boolean {
   return sameSetup({ ...a, settings: withTimeouts(a.settings, timeoutsOf(b.settings)) }, b);
-}
-
-/** Returns a key that is equal for setups that differ only in their timeouts, heartbeat, faults, disk and stalls. */
-export function clusterKey({ settings, system }: Setup): string {
-  const { cluster } = DEFAULT_EXPERIMENT;
-  // Several statements of a disk or a trait run alike, so only `restated` can tell whether a run has it.
-  const running = withTraits(asExperimentFields(settings).cluster, activeTraits(settings));
-  const common: CommonSettings = { ...running, durability: cluster.durability };
-  return setupKey({
-    settings: { ...withTimeouts(common, timeoutsOf(cluster)), nodeTimeouts: settings.nodeTimeouts },
-    system,
-    own: NO_FAULTS,
-  });
 }

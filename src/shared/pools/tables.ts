@@ -4,7 +4,7 @@ import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
 import { winnersInCsv, winnersOf } from '../results/wins';
 import { SETTING_COLUMNS, settingFields, withSettingColumns, type Tested } from '../settings/columns';
-import type { RangeRow, Standing } from './rangeRows';
+import { rowName, type RangeRow, type Standing } from './rangeRows';
 import { NO_FAULTS, testedOnLive } from './setup';
 
 type Row = Readonly<Record<string, CsvValue>>;
@@ -19,14 +19,14 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
   const hasRecommended = rows.some(({ isRecommended, measured }) => isRecommended && measured !== null);
   return tableOf(
     rows.flatMap((row) => {
-      const { label, detail, isCurrent, isRecommended, isRunning, measured, standing } = row;
+      const { detail, isCurrent, isRecommended, isRunning, measured, standing } = row;
       if (measured === null) return [];
       const { of, parts, name, startedAt, experiment, summary } = measured;
       const { cluster } = experiment;
       const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
       const fields = {
         // Replace en dashes, because a spreadsheet may not read the file as UTF-8.
-        label: label.replaceAll('–', '-'),
+        label: rowName(row).replaceAll('–', '-'),
         detail: [detail, isRunning && 'measuring'].filter(Boolean).join(', '),
         best_measured: standing === undefined ? null : IS_BEST[standing],
         recommended: hasRecommended ? isRecommended === true : null,

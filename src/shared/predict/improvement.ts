@@ -61,27 +61,24 @@ export function changeInWords(change: Change): { readonly action: string; readon
 }
 
 /**
- * Formats an improvement as a sentence without a full stop, in two parts: what to do, and its gain and its cost.
+ * Formats an improvement as a sentence: what to do, its gain and its cost.
  *
  * @param advised the recommended setting without the change
- * @param length `brief` leaves out the figures of `advised`, for a screen that shows them beside the sentence
  */
-export function improvementInWords(
+export function improvementSentence(
   { change, recommended }: Improvement,
   advised: Omit<AdvicePoint, 'feasible'>,
-  length: 'brief' | 'full',
-): { readonly action: string; readonly effect: string } {
+): string {
   const { action, price } = changeInWords(change);
   const [from, to] = [advised.outlook, recommended.outlook];
   const falls = (before: string, after: string): string =>
-    length === 'full' && before !== UNKNOWN ? `from ${before} to ${after}` : `to ${after}`;
+    before !== UNKNOWN ? `from ${before} to ${after}` : `to ${after}`;
   const splitsMoreThan = (a: number, b: number): boolean => a > SAME_P99 * b + NEGLIGIBLE_SPLITS;
   const [fromMs, toMs] = [from.p99DowntimeMs ?? Infinity, to.p99DowntimeMs ?? Infinity];
-  const p99 = length === 'full' ? 'p99 downtime' : 'p99';
   const gains = [
     splitsMoreThan(from.splitVotes, to.splitVotes) &&
       `split votes ${falls(splitVotesInWords(from), splitVotesInWords(to))}`,
-    fromMs > SAME_P99 * toMs && `${p99} ${falls(duration(from.p99DowntimeMs), duration(toMs))}`,
+    fromMs > SAME_P99 * toMs && `p99 downtime ${falls(duration(from.p99DowntimeMs), duration(toMs))}`,
   ].filter((gain) => gain !== false);
   const [fromMedianMs, toMedianMs] = [from.p50DowntimeMs ?? Infinity, to.p50DowntimeMs ?? 0];
   const costs = [
@@ -92,15 +89,8 @@ export function improvementInWords(
   const timeouts = (recommended.heartbeatMs === advised.heartbeatMs ? rangeInWords : settingInWords)(
     recommended,
   );
-  return {
-    action,
-    effect: `${isSameSetting(recommended, advised) ? '' : `at ${timeouts} `}to cut ${inSeries(gains)}, for ${inSeries(costs)}`,
-  };
-}
-
-export function improvementSentence(improvement: Improvement, advised: AdvicePoint): string {
-  const { action, effect } = improvementInWords(improvement, advised, 'full');
-  return `${action} ${effect}.`;
+  const at = isSameSetting(recommended, advised) ? '' : `at ${timeouts} `;
+  return `${action} ${at}to cut ${inSeries(gains)}, for ${inSeries(costs)}.`;
 }
 
 /** Returns improvements as `--json` has them. */

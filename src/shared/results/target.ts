@@ -20,14 +20,19 @@ export const TARGET_CONFIDENCE = 0.95;
  */
 export const TRIALS_TO_DECIDE = { min: DEFAULT_MIN_TRIALS, max: DEFAULT_MAX_TRIALS } as const;
 
-const LOG_DECISIVE_RATIO = -Math.log(1 - TARGET_CONFIDENCE);
+/** Returns the log of the likelihood ratio that decides each of several tests, which together keep the confidence. */
+export const logDecisiveRatio = (tests: number): number => Math.log(tests / (1 - TARGET_CONFIDENCE));
 
-/** Returns the verdict on a target that holds however the trials of unknown outcome would have ended. */
-export function verdictOn(counts: Counts, target: number): TargetVerdict {
-  if (!counts.unknown) return sequentialTest(counts, target);
+/**
+ * Returns the verdict on a target that holds however the trials of unknown outcome would have ended.
+ *
+ * @param tests the number of tests that share the risk of a wrong verdict
+ */
+export function verdictOn(counts: Counts, target: number, tests = 1): TargetVerdict {
+  if (!counts.unknown) return sequentialTest(counts, target, tests);
   const { least, most } = extremesOf(counts);
-  const verdict = sequentialTest(least, target);
-  return verdict === 'met' && sequentialTest(most, target) !== 'met' ? 'undecided' : verdict;
+  const verdict = sequentialTest(least, target, tests);
+  return verdict === 'met' && sequentialTest(most, target, tests) !== 'met' ? 'undecided' : verdict;
 }
 
 /** Whether more trials cannot decide a target: it is met if no unknown outcome is a split vote, and missed if all are. */
@@ -47,12 +52,12 @@ export function endsTest(counts: Counts, target: number): boolean {
  * averaged over a Beta(1, b) distribution of rates whose mean is the target, with their likelihood at the target. If the
  * true rate is the target, this ratio ever reaches 20 with a probability of at most 1/20 (Ville's inequality).
  */
-function sequentialTest({ successes, n }: Counts, target: number): TargetVerdict {
+function sequentialTest({ successes, n }: Counts, target: number, tests = 1): TargetVerdict {
   const b = (1 - target) / target;
   const failures = n - successes;
   const logMixture = Math.log(b) + gammaln(1 + successes) + gammaln(b + failures) - gammaln(1 + b + n);
   const logAtTarget = successes * Math.log(target) + failures * Math.log1p(-target);
-  if (logMixture - logAtTarget < LOG_DECISIVE_RATIO) return 'undecided';
+  if (logMixture - logAtTarget < logDecisiveRatio(tests)) return 'undecided';
   return successes < n * target ? 'met' : 'missed';
 }
 

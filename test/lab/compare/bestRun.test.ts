@@ -72,6 +72,21 @@ it('a quicker range that fails without a site is not best, even if no other rang
   expect(ranges.why).toMatch(/without london\. Try a minimum of 300 ms/);
 });
 
+it('designs get the verdict of Live: the best on the baseline’s hardware, and what other hardware gains', async () => {
+  const [plain, preVote] = [await stored(300, 600), await stored(300, 400, { cluster: { preVote: true } })];
+  const { ranges, lead } = await compared([
+    plain,
+    preVote,
+    await stored(300, 200, { cluster: { nodes: 7 } }),
+  ]);
+  expect([lead, ranges.best, ranges.losers]).toEqual([
+    '150–300 ms with PreVote is best.',
+    [preVote],
+    [plain],
+  ]);
+  expect(ranges.why).toMatch(/ With 7 nodes: a p99 200 ms shorter, for two more servers\.$/);
+});
+
 it('the verdict follows the choice of clean trials', async () => {
   const runIds = [await stored(300, 200, { trials: 800, dirtyFromMs: 2000 }), await stored(900, 600)];
   expect((await compared(runIds)).lead).toBe('150–900 ms is best.');
@@ -79,7 +94,8 @@ it('the verdict follows the choice of clean trials', async () => {
 });
 
 it.each([
-  ['another setting differs too', 900, { cluster: { preVote: true } }],
+  ['their network differs too', 900, { cluster: { loss: 0.01 } }],
+  ['their hardware differs', 900, { cluster: { nodes: 3 } }],
   ['one was simulated', 900, { engine: 'simulation' }],
   ['their ranges are equal', 300, {}],
   ['one has too few trials for a p99', 200, { trials: 3 }],

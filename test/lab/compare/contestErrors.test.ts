@@ -22,7 +22,7 @@ function rangeOf(settings) {
   const experiment = experimentSchema.parse({ cluster, fast: true });
   const described = describeCluster(cluster);
   const crashes = (seed) => new Failovers(electionRules(described), failoverEnvironment(described), seed);
-  return { experiment, risks: risksIn(experiment), crashes };
+  return { settings: cluster, experiment, risks: risksIn(experiment), crashes };
 }
 
 /** Feeds modelled crashes to a contest until it is over, and returns the index of the winner, or -1. */
@@ -30,7 +30,7 @@ function winnerOf(ranges: ReturnType<typeof rangeOf>[], seed: number) {
   const sides = ranges.map((range, at) => ({
     ...range,
     trials: new SummaryBuilder(),
-    failovers: range.crashes(1000 + 2 * seed + at),
+    failovers: range.crashes(1000 + ranges.length * seed + at),
   }));
   let trials = 0;
   const contest = new RangeContest(sides, null, () => trials >= TRIALS.usual);
@@ -46,7 +46,7 @@ function winnerOf(ranges: ReturnType<typeof rangeOf>[], seed: number) {
   return sides.indexOf(contest.winner);
 }
 
-/** Returns the share of contests that each of two ranges wins. */
+/** Returns the share of contests that each range wins. */
 function winShares(nodes, latencyMs, minMs, maximumsMs: number[]) {
   const common = { nodes, latency: { kind: 'fixed', ms: latencyMs }, electionTimeoutMinMs: minMs };
   const ranges = maximumsMs.map((electionTimeoutMaxMs) => rangeOf({ ...common, electionTimeoutMaxMs }));
@@ -72,6 +72,17 @@ it.each([
   'of %i nodes at %i ms, the slower %i–%i ms beats a maximum of %i ms in at most 3 of 100 comparisons',
   (nodes, ms, minMs, worse, better) => {
     expect(winShares(nodes, ms, minMs, [worse, better])[0]).toBeLessThanOrEqual(0.03);
+  },
+);
+
+it.each([
+  [5, 15, [300, 580, 600, 700]],
+  [3, 15, [300, 470, 500, 520]],
+])(
+  'of %i nodes at %i ms, the three slower maximums of %j together win at most 3 of 100 comparisons',
+  (nodes, ms, maximums) => {
+    const [, ...slower] = winShares(nodes, ms, 150, maximums);
+    expect(slower.reduce((sum, share) => sum + share)).toBeLessThanOrEqual(0.03);
   },
 );
 

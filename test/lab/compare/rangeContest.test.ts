@@ -11,7 +11,12 @@ import { trialWith } from '../trial/trials';
 function contestant(settings, fast = true) {
   const cluster = { ...FIRST_SETTINGS, ...settings };
   const experiment = experimentSchema.parse({ cluster, ...(fast && { fast }) });
-  return { experiment, risks: stabilityOf(describeCluster(cluster)), trials: new SummaryBuilder() };
+  return {
+    settings: cluster,
+    experiment,
+    risks: stabilityOf(describeCluster(cluster)),
+    trials: new SummaryBuilder(),
+  };
 }
 
 /** Feeds both ranges a trial at a time, and returns the number of trials per range at the decision, or null. */
@@ -113,6 +118,41 @@ it.each([false, true])('a comparison continues if its last trials undo the win (
   for (let n = 0; n < 100 && contest.winner !== undefined; n++)
     contest.add(ranges[1], [trialWith({ downtimeMs: 300, splitTerms: 1 })]);
   expect([contest.isOver, contest.winner]).toEqual([false, undefined]);
+});
+
+describe('a comparison of three designs', () => {
+  const withThird = (settings) => [...pair(), contestant(settings)];
+
+  it('ends only when the best has beaten both others', () => {
+    const ranges = withThird({ preVote: true });
+    expect(play(withThird({ preVote: true }), [law(5), law(100), law(100)]).decidedAt).toBeNull();
+    const { contest, decidedAt } = play(ranges, [law(5), law(8), law(100)]);
+    expect([decidedAt, contest.winner]).toEqual([500, ranges[2]]);
+  });
+
+  it('asks more of each test than a comparison of two', () => {
+    const decidedAt = (ranges, laws) => play(ranges, laws, 4000).decidedAt;
+    const [near, best] = [law(16), law(34)];
+    expect(decidedAt(withThird({ preVote: true }), [near, best, law(2)])).toBeGreaterThan(
+      decidedAt(pair(), [near, best]),
+    );
+  });
+
+  it('never names other hardware, and need not tell it from the winner', () => {
+    const ranges = withThird({ nodes: 7 });
+    const { contest, decidedAt } = play(ranges, [law(5), law(100), law(1000)]);
+    expect([decidedAt, contest.winner]).toEqual([500, ranges[1]]);
+  });
+
+  it('gives other hardware that measures like the current design only the usual time', () => {
+    const { contest } = play(withThird({ nodes: 7 }), [law(5), law(100), law(5)], 600, true);
+    expect([contest.isDecided, contest.isOver]).toEqual([false, true]);
+  });
+});
+
+it('a comparison with other hardware alone ends when the two differ, and applies nothing', () => {
+  const { contest, decidedAt } = play([contestant({}), contestant({ nodes: 7 })], [law(5), law(100)]);
+  expect([decidedAt, contest.winner]).toEqual([500, undefined]);
 });
 
 it('too few trials name no winner', () => {

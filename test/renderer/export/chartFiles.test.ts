@@ -37,12 +37,14 @@ const COMPARED = DESIGNS.map((design, at) => ({
 }));
 const ON_LIVE = downtimeShares({
   ...{ name: 'own', colour: 'accent', spread: SPREAD, tested: run({}, { fast: true }) },
-  rival: {
-    name: 'rival',
-    colour: 'warm',
-    spread: SPREAD,
-    tested: run({ electionTimeoutMaxMs: 500 }, { fast: true }),
-  },
+  rivals: [
+    {
+      name: 'rival',
+      colour: 'warm',
+      spread: SPREAD,
+      tested: run({ electionTimeoutMaxMs: 500 }, { fast: true }),
+    },
+  ],
   ...{ predictedMs: [180], prediction: predictionBeside(run()) },
   pinned: [
     { name: 'Before', label: 'Before, PreVote', spread: SPREAD, tested: run({ preVote: true }, SIMULATED) },

@@ -71,18 +71,15 @@ export class MarkedLab extends FakeLab {
     this.comparison = new FakeComparison(request);
     this.comparison.runs = request.ranges
       .filter(({ isMeasured }) => !isMeasured)
-      .map(({ timeouts }) =>
-        this.newRun({ ...this.cluster!.settings, electionTimeoutMaxMs: timeouts.maxMs }),
-      );
+      .map(({ settings }) => this.newRun(settings));
     return Promise.resolve();
   };
 
-  override measure = () =>
-    this.compareRanges({ ranges: [{ timeouts: { maxMs: this.cluster!.settings.electionTimeoutMaxMs } }] });
+  override measure = () => this.compareRanges({ ranges: [{ settings: this.cluster!.settings }] });
 
   override frame() {
     const frame = super.frame();
-    if (frame.measure?.comparison.ranges.length === 1) delete frame.measure.comparison;
+    if (frame.measure?.comparison.designs.length === 1) delete frame.measure.comparison;
     return frame;
   }
 
@@ -97,6 +94,7 @@ export class MarkedLab extends FakeLab {
     this.comparison!.state = state;
     this.runs.push(...this.comparison!.runs);
     const winner = this.comparison!.request.ranges[1];
-    if (state === 'done' && winner) this.cluster!.retune({ electionTimeoutMaxMs: winner.timeouts.maxMs });
+    if (state === 'done' && winner)
+      this.cluster!.retune({ electionTimeoutMaxMs: winner.settings.electionTimeoutMaxMs });
   }
 }

@@ -27,7 +27,11 @@ const fixed = (ms) => ({ latency: { kind: 'fixed', ms } });
 
 /** What the user has asked for, against which the files and the list of runs are checked. */
 interface Model {
-  readonly tables: { cluster; rows: { maxMs: number; runs: string }[]; isPredicted: boolean }[];
+  readonly tables: {
+    cluster;
+    rows: { nodes: number; maxMs: number; runs: string }[];
+    isPredicted: boolean;
+  }[];
   /** The runs whose deletion the window has confirmed. */
   readonly deleted: Set<string>;
   /** The marks of the settings that the panel has shown and that were not undone, oldest first. */
@@ -45,8 +49,9 @@ function expectOwnFigures({ deleted }: Model): void {
   const unlessPending = (value) => [undefined, null, value];
   expect(unlessPending(markOf(settings))).toContain(useAnswerStore().answer?.p50Ms);
   expect(unlessPending(markOf(settings))).toContain(useSubjectStore().run?.summary.downtimeMs.p50);
-  for (const { label, measured, forecast, stability } of useTableStore().rows) {
-    const mark = markOf({ ...settings, electionTimeoutMaxMs: Number(/–(\d+)/.exec(label)![1]) });
+  for (const { label, differences, measured, forecast, stability } of useTableStore().rows) {
+    const nodes = Number(/(\d+) nodes/.exec(differences.join())?.[1] ?? settings.nodes);
+    const mark = markOf({ ...settings, nodes, electionTimeoutMaxMs: Number(/–(\d+)/.exec(label)![1]) });
     const figures = [
       measured?.summary.downtimeMs.p50,
       forecast?.usual?.p50DowntimeMs,
@@ -67,16 +72,18 @@ function expectOwnFiles({ tables }: Model, { lab }: Real): void {
     const { fileName, text } = lab.exports.files[at]!;
     const ranges = new Set(rows.map(({ maxMs }) => `150-${maxMs}-ms`));
     const own = [...ranges].join('-vs-');
-    const leading = ranges.size > 1 ? `${own}-${cluster.nodes}-nodes` : `${cluster.nodes}-nodes-${own}`;
-    expect(fileName).toBe(`ranges-${leading}-latency-${cluster.latency.ms}-ms-load-2-s-fast.csv`);
+    const sizes = [...new Set(rows.map(({ nodes }) => `${nodes}-nodes`))];
+    const leading = ranges.size > 1 ? `${own}-${sizes[0]}` : `${sizes[0]}-${own}`;
+    if (sizes.length > 1) expect(fileName).toMatch(new RegExp(`^ranges-(${sizes[0]}.*-vs-|by-nodes)`));
+    else expect(fileName).toBe(`ranges-${leading}-latency-${cluster.latency.ms}-ms-load-2-s-fast.csv`);
     expect(parse(text!, { columns: true, cast: true }), 'the rows of the file').toMatchObject(
-      rows.map(({ maxMs, runs }) => {
-        const mark = markOf({ ...cluster, electionTimeoutMaxMs: maxMs });
+      rows.map(({ nodes, maxMs, runs }) => {
+        const mark = markOf({ ...cluster, nodes, electionTimeoutMaxMs: maxMs });
         return {
-          nodes: cluster.nodes,
+          nodes,
           latency: cluster.latency.ms,
           election_timeout_max_ms: maxMs,
-          current: String(maxMs === cluster.electionTimeoutMaxMs),
+          current: String(maxMs === cluster.electionTimeoutMaxMs && nodes === cluster.nodes),
           pooled_runs: runs,
           downtime_p50_ms: mark,
           pause_survived_ms: mark,
@@ -118,8 +125,13 @@ const exportTable = step(
     const rows = useTableStore().rows.flatMap(({ settings, measured }) =>
       measured === null
         ? []
-        : { maxMs: settings.electionTimeoutMaxMs, runs: measured.parts.map(({ id }) => id).join(' ') },
+        : {
+            nodes: settings.nodes,
+            maxMs: settings.electionTimeoutMaxMs,
+            runs: measured.parts.map(({ id }) => id).join(' '),
+          },
     );
+    rows.sort((a, b) => a.nodes - b.nodes || a.maxMs - b.maxMs);
     tables.push({ cluster: useTuningStore().settings, rows, isPredicted: !lab.isMeasuring });
     useExportStore().ofLiveRanges[0]!.save();
   },

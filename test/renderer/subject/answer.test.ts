@@ -5,6 +5,7 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { withFlush } from '../../../src/shared/experiment/chargedWrites';
+import { timeoutsOf } from '../../../src/shared/predict/advice';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { usualSettings } from '../../../src/shared/systems/measured';
@@ -32,7 +33,7 @@ const recommend = ({ settings, target }) =>
     return structuredClone(recommendations.get(key));
   });
 
-const rival = () => (lastCall('compareRanges') as RangeComparison).ranges[1]!.timeouts;
+const rival = () => timeoutsOf((lastCall('compareRanges') as RangeComparison).ranges[1]!.settings);
 
 async function live(settings = {}, runs: ReturnType<typeof storedRun>[] = [], options = {}) {
   const open = await start({ settings: { ...FIRST_SETTINGS, ...settings }, runs, recommend, ...options });
@@ -53,7 +54,7 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
   await pass(100);
   expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(300);
   const side = (maxMs) => ({
-    timeouts: { minMs: 150, maxMs, heartbeatMs: 75 },
+    settings: { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs },
     earlier: [],
     isMeasured: false,
   });
@@ -234,7 +235,7 @@ it('Live compares short etcd timeouts with those of the advisor', async () => {
     heartbeatMs: 30,
   });
   expect(card()).toMatch(
-    /Raise the timeouts to election-timeout 1000 ms.* The advisor’s verdict for etcd\..*300–570 ms, heartbeat 30 ms unproven current/,
+    /Raise the timeouts to election-timeout 1000 ms.* The advisor’s verdict for etcd\..*300–570 ms, heartbeat 30 ms, no PreVote unproven current.*heartbeat 100 ms, PreVote recommended/,
   );
   await press('u');
   expect(rival().minMs).toBe(1000);

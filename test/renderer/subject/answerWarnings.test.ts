@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { NOTHING_PREDICTED } from '../../../src/renderer/state/subject/predicted';
 import { answerWarnings } from '../../../src/renderer/widgets/tuning/answerWords';
 
 it.each([
@@ -10,7 +11,7 @@ it.each([
   'elections mostly by %j, with stalls stated: %s, are blamed on their main cause',
   (main, areStallsStated, words) => {
     const rate = { perDay: 910, network: 5, stalls: 5, disk: 5, ...main };
-    expect(answerWarnings(null, { rate, basis: [] }, areStallsStated)).toMatchObject([
+    expect(answerWarnings(null, NOTHING_PREDICTED, { rate, basis: [] }, areStallsStated)).toMatchObject([
       { text: expect.stringMatching(words) },
     ]);
   },

@@ -5,6 +5,7 @@ import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { cached } from '../../../src/shared/basics/cache';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeLive } from '../../../src/shared/predict/description';
 import { click, oneWindow } from '../support';
@@ -38,20 +39,64 @@ async function live(settings, options = {}) {
   return open;
 }
 
-it('the best change takes the place of the usual sentence after Keep, one click applies it, and Undo reverts it', async () => {
-  const open = await live(LAN);
-  expect(verdict()).toMatch(
-    /^Keep 150–300 ms Turn on PreVote to cut split votes to 0\.4\d% and p99 to 28\d ms, for one more round trip \(predicted\)\.$/,
+const rows = () =>
+  [...document.querySelectorAll('table.ranges tbody tr')].map((row) =>
+    row.textContent.replaceAll(/\s+/g, ' '),
   );
+
+it('each offered change is a predicted row, one click makes it current, and Undo returns', async () => {
+  const open = await live(LAN);
+  expect(verdict()).toBe(
+    'Keep 150–300 ms No other range is clearly better. PreVote (one more round trip) and 5 nodes (two more servers) would help.',
+  );
+  expect(rows()).toEqual([
+    expect.stringMatching(/^150–300 ms, 3 nodes current ?\d\.\d%.*predicted$/),
+    expect.stringMatching(/^150–300 ms, 3 nodes, PreVote offered ?[01]\.\d+%.*predicted$/),
+    expect.stringMatching(/^150–\d+ ms, 5 nodes offered ?[01]\.\d+%.*predicted$/),
+  ]);
   expect(remark()).toBe('The disk decides the split votes.');
-  await click(open.button('Turn on PreVote'));
+  await click(open.button('150–300 ms, 3 nodes, PreVote'));
   await open.pass(1500);
   expect(open.lab.cluster!.settings.preVote).toBe(true);
-  expect(verdict()).toContain('A wider range splits fewer votes');
   expect(remark()).toBe('This latency splits few votes.');
   await click(open.button(/^Undo/));
   await open.pass(1500);
   expect(open.lab.cluster!.settings.preVote).toBe(false);
+});
+
+it('Compare measures the current design, the recommended range and the offers, and waits for late offers', async () => {
+  const { promise: mayAnswer, resolve } = deferred();
+  const open = await live({ nodes: 3 }, { whatHelps: (request) => mayAnswer.then(() => whatHelps(request)) });
+  await click(open.button(/^Compare with 150–450 ms/));
+  await open.pass(200);
+  expect(open.lab.comparison).toBeNull();
+  resolve();
+  await open.pass(500);
+  expect(
+    open.lab.comparison!.request.ranges.map(({ settings }) => [
+      settings.nodes,
+      settings.electionTimeoutMaxMs,
+    ]),
+  ).toEqual([
+    [3, 300],
+    [3, 450],
+    [5, 500],
+  ]);
+});
+
+it('Live warns of a site that holds the majority, and the offered node does not go there', async () => {
+  const open = await live({ nodes: 4, places: parsePlaces('us-east+us-east+london+frankfurt') });
+  expect(textOf('.settings .foot')).toMatch(/^Losing one site loses the majority\..*Losing the site us-east/);
+  await click(open.button(/ms, 5 nodes$/));
+  await open.pass(1500);
+  expect(open.lab.cluster!.settings.places.sites).toEqual([
+    'us-east',
+    'us-east',
+    'london',
+    'frankfurt',
+    'london',
+  ]);
+  expect(textOf('.settings .foot')).not.toContain('Losing');
 });
 
 it('the verdict names the range that suffices without a trait, one click states that, and Undo reverts it', async () => {
@@ -71,7 +116,7 @@ it('the verdict names the range that suffices without a trait, one click states 
 
 it('one more node comes with its range, and one Undo reverts both', async () => {
   const open = await live({ nodes: 4, electionTimeoutMaxMs: 600 });
-  await click(open.button('Use 5 nodes'));
+  await click(open.button('150–500 ms, 5 nodes'));
   await open.pass(1500);
   expect(open.lab.cluster!.settings).toMatchObject({ nodes: 5, electionTimeoutMaxMs: 500 });
   await click(open.button(/^Undo/));
@@ -79,12 +124,11 @@ it('one more node comes with its range, and one Undo reverts both', async () => 
   expect(open.lab.cluster!.settings).toMatchObject({ nodes: 4, electionTimeoutMaxMs: 600 });
 });
 
-it('while another range is recommended, the verdict keeps its reason and the settings name the change', async () => {
-  await live({ nodes: 4 });
+it('while another range is recommended, the verdict keeps its reason and a row has the change', async () => {
+  const open = await live({ nodes: 4 });
   expect(verdict()).toMatch(/^Recommended: 150–600 ms A third of the split votes/);
-  expect(remark()).toMatch(/^One more node would help too\./);
-  expect(textOf('.settings .foot')).toMatch(
-    /Use 5 nodes at 150–500 ms to cut split votes from 10\.\d% to 1\.\d%/,
+  expect(open.button('150–500 ms, 5 nodes').getAttribute('aria-description')).toMatch(
+    /^Use 5 nodes at 150–500 ms to cut split votes from 10\.\d% to 1\.\d%.*, for one more server\.$/,
   );
 });
 

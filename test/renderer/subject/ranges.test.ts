@@ -65,8 +65,8 @@ describe('the table on Live', () => {
     expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
   });
 
-  it('lists ranges of every minimum, but not of other settings, and says which is best', async () => {
-    const { text } = await live([...three(), storedRun(400, 1, 1000, 460, { nodes: 3 })]);
+  it('lists ranges of every minimum, but not of another network, and says which is best', async () => {
+    const { text } = await live([...three(), storedRun(400, 1, 1000, 460, { loss: 0.01 })]);
     expect(table().map((row) => row.split(' | ').toSpliced(4, 1).join(' | '))).toEqual([
       '150–300 ms current | 5.8% 4.5–7.4% | 232 | 460 440–480 | 75 ms | 1000',
       '150–500 ms best | 1.2% 0.69–2.1% | 232 | 455 435–475 | 75 ms | 1000',
@@ -319,7 +319,7 @@ describe('a comparison on real nodes', () => {
     await press('u');
     lab.comparison!.runs = [wider, usual];
     await pass(100);
-    expect(verdict()).toMatch(/^Comparing two ranges If 150–500 ms is clearly better than 150–300 ms/);
+    expect(verdict()).toMatch(/^Comparing 2 designs If 150–500 ms is clearly better, it will be applied\./);
     expect(document.body.textContent).toContain('up to 113 s left');
     const colours = () => useTableStore().rows.map(({ colour }) => colour);
     const during = colours();

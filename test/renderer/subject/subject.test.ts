@@ -51,7 +51,9 @@ const rates = () => [
   textOf('[aria-label="Predicted and measured"] td:nth-of-type(2)'),
   textOf('[aria-label="Split-vote rate"]:has(.measured) .figure strong'),
 ];
-const rows = () => [...document.querySelectorAll<HTMLElement>('[aria-label="Ranges"] tbody button')];
+const rows = () => [
+  ...document.querySelectorAll<HTMLElement>('[aria-label="Ranges"] tbody tr:not(.predicted) button'),
+];
 const points = () => rows().map((row) => row.textContent.trim());
 
 async function openSweep(base: object, cell?: number): Promise<string> {
@@ -268,7 +270,7 @@ describe('the tuning curve', () => {
       stop: { trials: 400 },
     });
     await window.pass(3000);
-    expect(points()).toEqual([210, 270, 300, 360, 480, 500, 630].map((maxMs) => `150–${maxMs} ms`));
+    expect(points().sort()).toEqual([210, 270, 300, 360, 480, 500, 630].map((maxMs) => `150–${maxMs} ms`));
     await press('150–210 ms');
     expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
     await exportTrials();

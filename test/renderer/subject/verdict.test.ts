@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { stabilityOf } from '../../../src/lab/predict/stability';
 import { DEFAULT_OPTIONS } from '../../../src/renderer/state/measurement/options';
 import { comparisonOf, offerOf } from '../../../src/renderer/state/subject/offer';
-import { colourKey, rangeColours } from '../../../src/renderer/state/subject/rangeColours';
-import { rivalPool, tableRows } from '../../../src/renderer/state/subject/tableRows';
+import { rangeColours } from '../../../src/renderer/state/subject/rangeColours';
+import { tableRows } from '../../../src/renderer/state/subject/tableRows';
 import { judge, type Evidence } from '../../../src/renderer/state/subject/verdict';
 import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
@@ -32,6 +32,7 @@ function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
     recommended: settings,
     recommendedP50Ms: outlook.p50DowntimeMs,
     pools: poolsFrom(runs),
+    offered: [],
     isOwn: () => true,
     stabilityOf: (settings) => stabilityOf(describeCluster(settings)),
     forecastOf: () => undefined,
@@ -92,6 +93,7 @@ it('a tie that confirms the recommended range leads to that range instead of mor
     current: upTo(300),
     pools: poolsFrom(runs),
     isRunning: () => false,
+    offers: [],
     judgement: predicting(260),
   };
   expect(tableRows(content).map(({ isConfirmed }) => isConfirmed)).toEqual([false, true]);
@@ -117,7 +119,7 @@ it.each([
     [false, false],
   ],
 ])('a comparison %# skips a range with enough trials, unless both have them', (runs, skipped) => {
-  const { ranges } = comparisonOf(evidenceOf(runs), upTo(500), DEFAULT_OPTIONS);
+  const { ranges } = comparisonOf(evidenceOf(runs), [upTo(500)], DEFAULT_OPTIONS);
   expect(ranges.map(({ isMeasured }) => isMeasured)).toEqual(skipped);
 });
 
@@ -130,28 +132,35 @@ it('a comparison that continues a stopped one has one row per range', () => {
     pools: poolsFrom([...running, ...stopped], ids),
     isRunning: (pool) => ids.includes(pool?.id),
     judgement: judge(evidenceOf(stopped)),
-    voters: [],
+    offers: [],
   };
   expect(tableRows(content)).toMatchObject([
     { id: 'run-300-2', isRunning: true, isCurrent: true, earlierTrials: 34 },
     { id: 'run-500-2', isRunning: true, isRecommended: true, earlierTrials: 30 },
   ]);
-  expect(rivalPool(content, null)!.id).toBe('run-500-2');
 });
 
 it('a range keeps its colour while others come and go', () => {
-  const [a, b, c] = [300, 500, 700].map((maxMs) => ({ minMs: 150, maxMs, heartbeatMs: 75 }));
-  const first = rangeColours(new Map(), [a!, b!]);
-  const later = rangeColours(first, [c!, b!]);
-  expect(later.get(colourKey(b!))).toBe(first.get(colourKey(b!)));
-  expect(new Set(rangeColours(later, [a!, b!, c!]).values()).size).toBe(3);
+  const first = rangeColours(new Map(), ['a', 'b']);
+  const later = rangeColours(first, ['c', 'b']);
+  expect(later.get('b')).toBe(first.get('b'));
+  expect(new Set(rangeColours(later, ['a', 'b', 'c']).values()).size).toBe(3);
 });
 
-it('Use applies a predicted range as its row shows it, without the advisor’s other changes', () => {
+it('Use applies a predicted design as its row shows it, with the PreVote that the advisor added', () => {
   const current = { electionTimeoutMinMs: 10, electionTimeoutMaxMs: 18, heartbeatMs: 2, preVote: false };
   const advised = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1900, heartbeatMs: 100, preVote: true };
-  const offer = offerOf({ current }, { step: 'use', verdict: null, advised });
-  expect(offer.settings).toEqual({ ...advised, preVote: false });
+  const judgement = { step: 'use', verdict: null, advised, compared: [] };
+  const [own, other] = [current, advised].map((timing) => ({ ...FIRST_SETTINGS, ...timing }));
+  const rows = tableRows({
+    current: own,
+    pools: [],
+    isRunning: () => false,
+    offers: [],
+    judgement: { ...judgement, advised: other },
+  });
+  expect(rows[1]).toMatchObject({ label: '1000–1900 ms', differences: ['PreVote'], isRecommended: true });
+  expect(offerOf({ current }, judgement).settings).toEqual(advised);
 });
 
 it('a range with fewer split votes and a p99 that is predicted to lose is one end of a trade-off', () => {
@@ -162,9 +171,7 @@ it('a range with fewer split votes and a p99 that is predicted to lose is one en
   const known = { ...evidence, recommendation: null, recommended: null };
   expect(judge(known).verdict?.best).toHaveLength(1);
   const verdict = judge({ ...known, forecastOf }).verdict!;
-  expect(
-    verdictInWords(verdict, { ...verdict, current: verdict.chosen.timeouts, recommended: null }),
-  ).toEqual({
+  expect(verdictInWords(verdict, { ...verdict, currentId: verdict.chosen.id })).toEqual({
     headline: 'A trade-off between 2 ranges',
     why: 'Take 150–300 ms for a shorter p99 (predicted: 472 ms against 509 ms), or 150–600 ms for fewer split votes.',
   });

@@ -153,19 +153,23 @@ describe('the field Disk write', () => {
   });
 });
 
-it('the table has only the runs with the entered disk, whatever the stalls', async () => {
+it('each disk has its row, whatever the stalls', async () => {
   const withDisk = (run, persist) => ({
     ...run,
     experiment: { ...run.experiment, environment: { ...run.experiment.environment, persist } },
   });
   const { pass } = await live({}, [storedRun(300, 58, 1000), withDisk(storedRun(500, 90, 1000), SLOW)]);
-  const measured = () => useTableStore().rows.flatMap(({ measured, id }) => (measured ? id : []));
-  expect(measured()).toEqual(['run-300']);
+  const measured = () =>
+    useTableStore().rows.flatMap(({ measured, id, differences }) =>
+      measured ? `${id}: ${differences.join()}` : [],
+    );
+  const both = ['run-500: disk 12 ms (p99 77)', 'run-300: disk 1 ms (assumed)'];
+  expect(measured()).toEqual(both);
   const stalls = { perDay: 24, duration: fixed(400) };
   await useTuningStore().change({ persist: SLOW, stalls });
   await pass(1500);
-  expect(measured()).toEqual(['run-500']);
-  await click([...document.querySelectorAll('table.ranges tbody button')].at(-1)!);
+  expect(measured()).toEqual(both);
+  await click(document.querySelector('table.ranges tbody tr:not(.predicted) button')!);
   await pass(300);
   expect(running()).toMatchObject({ electionTimeoutMaxMs: 500, persist: SLOW, stalls });
 });

@@ -29,11 +29,13 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
-const TIMEOUTS = [300, 500].map((maxMs) => ({ minMs: 150, maxMs, heartbeatMs: 75 }));
+const designs = (...changes) =>
+  changes.map((change) => ({ ...backend.clusters[0]!.snapshot().settings, ...change }));
+const twoRanges = () => designs({}, { electionTimeoutMaxMs: 500 });
 
-async function compare(measured = -1) {
-  const ranges = TIMEOUTS.map((timeouts, at) => ({
-    timeouts,
+async function compare(measured = -1, compared = twoRanges()) {
+  const ranges = compared.map((settings, at) => ({
+    settings,
     earlier: [],
     isMeasured: at === measured,
   }));
@@ -45,25 +47,18 @@ const maximum = () => frames.at(-1)!.cluster!.settings.electionTimeoutMaxMs;
 it('a comparison is one measurement with a run per range, each with its own seed', async () => {
   await compare();
   const { experiment, comparison } = frames.at(-1)!.measure!;
-  expect(comparison!.ranges).toEqual(TIMEOUTS);
-  const experiments = [experiment, comparison!.second!.experiment];
+  expect(comparison!.designs).toEqual(twoRanges());
+  const experiments = [experiment, comparison!.others[0]!.experiment];
   expect(experiments.map(({ cluster }) => cluster.electionTimeoutMaxMs)).toEqual([300, 500]);
   expect(new Set(experiments.map(({ seed }) => seed)).size).toBe(2);
   await expect(lab.api.measure({ trials: 1, crash: 'kill' })).rejects.toMatchObject({ code: 'busy' });
 });
 
 it('a range with long timeouts is measured with a time cap that fits them', async () => {
-  const ranges = [300, 60_000].map((maxMs) => ({
-    timeouts: { minMs: 150, maxMs, heartbeatMs: 75 },
-    earlier: [],
-    isMeasured: false,
-    winsTie: false,
-  }));
-  await lab.api.compareRanges({ ranges, crash: 'kill', fast: true, target: null });
-  await pass();
+  await compare(-1, designs({}, { electionTimeoutMaxMs: 60_000 }));
   const { experiment, comparison } = frames.at(-1)!.measure!;
   expect(experiment.trialCapMs).toBe(30_000);
-  expect(comparison!.second!.experiment.trialCapMs).toBeGreaterThan(600_000);
+  expect(comparison!.others[0]!.experiment.trialCapMs).toBeGreaterThan(600_000);
 });
 
 it('no frame shows a finished comparison before the better range is applied and remembered', async () => {
@@ -72,7 +67,7 @@ it('no frame shows a finished comparison before the better range is applied and 
   await pass();
   const done = frames.find(({ measure }) => measure?.state === 'done')!;
   expect(done.cluster!.settings.electionTimeoutMaxMs).toBe(500);
-  expect(done.measure!.comparison!.second!.state).toBe('done');
+  expect(done.measure!.comparison!.others[0]!.state).toBe('done');
   expect((await lab.api.preferences()).cluster.electionTimeoutMaxMs).toBe(500);
 });
 
@@ -114,7 +109,7 @@ it('a comparison, and a fast measurement that asks for it, leave out the live cl
 
 it('a range that is measured already gets no run', async () => {
   await compare(0);
-  expect(frames.at(-1)!.measure).toMatchObject({ runId: 'side-1', comparison: { second: null } });
+  expect(frames.at(-1)!.measure).toMatchObject({ runId: 'side-1', comparison: { others: [] } });
 });
 
 it('a window that opens during a comparison gets the trials of both runs', async () => {
@@ -129,5 +124,27 @@ it('a window that opens during a comparison gets the trials of both runs', async
   const late = connect();
   await pass();
   expect(late[0]!.measure!.newTrials.map(({ runId }) => runId)).toEqual(['side-0', 'side-1']);
-  expect(late[0]!.measure!.comparison!.second!.done).toBe(1);
+  expect(late[0]!.measure!.comparison!.others[0]!.done).toBe(1);
 });
+
+it.each([
+  [1, [{ preVote: true }]],
+  [2, []],
+])(
+  'of three designs, each runs with its own settings, and the winner %i makes the changes %j',
+  async (best, retunes) => {
+    await compare(-1, designs({}, { preVote: true }, { nodes: 7, electionTimeoutMaxMs: 450 }));
+    const { experiment, comparison } = frames.at(-1)!.measure!;
+    const clusters = [experiment, ...comparison!.others.map((run) => run.experiment)].map(
+      ({ cluster }) => cluster,
+    );
+    expect(clusters).toMatchObject([
+      { nodes: 5, preVote: false },
+      { nodes: 5, preVote: true },
+      { nodes: 7, preVote: false },
+    ]);
+    backend.finishComparison(best);
+    await pass();
+    expect(backend.clusters[0]!.retunes).toEqual(retunes);
+  },
+);

@@ -16,7 +16,7 @@ const evenly = (n, fromMs: number, toMs) =>
 const shares = (downtimesMs, more = {}) =>
   downtimeShares({
     ...named('own', downtimesMs),
-    rival: null,
+    rivals: [],
     predictedMs: [],
     pinned: [],
     manualMs: [],
@@ -27,7 +27,7 @@ const namesIn = (chart) => keyOf(chart).map(({ name }) => name);
 const heights = (layer) => layer.points.map(({ y }) => y);
 
 it('two samples of one distribution have the same heights, whatever their sizes', () => {
-  const { chart, bins } = shares(evenly(100, 200, 400), { rival: named('rival', evenly(500, 200, 400)) });
+  const { chart, bins } = shares(evenly(100, 200, 400), { rivals: [named('rival', evenly(500, 200, 400))] });
   const [bars, outline] = chart.layers.map(heights);
   expect(sum(bars)).toBeCloseTo(1);
   expect(outline.filter((_, i) => i % 2 === 0)).toEqual(bars.map((y) => expect.closeTo(y, 6)));
@@ -43,7 +43,7 @@ it('the prediction is drawn until there are two measured ranges', () => {
   const predictedMs = evenly(100, 150, 300);
   expect(namesIn(shares([], { predictedMs }).chart)).toEqual(['own, predicted']);
   expect(namesIn(shares([200], { predictedMs }).chart)).toEqual(['own, measured', 'own, predicted']);
-  expect(namesIn(shares([200], { predictedMs, rival: named('rival', [250]) }).chart)).toEqual([
+  expect(namesIn(shares([200], { predictedMs, rivals: [named('rival', [250])] }).chart)).toEqual([
     'own, measured',
     'rival, measured',
   ]);
@@ -57,7 +57,7 @@ it('a range’s bars and its prediction have that range’s colour, and its riva
     'own, measured: node4',
     'own, predicted: node4',
   ]);
-  expect(coloursIn(shares([], { predictedMs, rival }))).toEqual([
+  expect(coloursIn(shares([], { predictedMs, rivals: [rival] }))).toEqual([
     'rival, measured: warm',
     'own, predicted: node4',
   ]);
@@ -80,7 +80,7 @@ it('a manual election that is far longer than the others is marked at the end of
 });
 
 it('the CSV lists the distribution function of both ranges', () => {
-  const { columns, rows } = shares([100], { rival: named('150–300 ms', [200]) }).chart.data();
+  const { columns, rows } = shares([100], { rivals: [named('150–300 ms', [200])] }).chart.data();
   expect(Object.keys(columns)).toEqual([
     'curve',
     'downtime_ms',
@@ -99,7 +99,7 @@ it('the CSV lists the distribution function of both ranges', () => {
 });
 
 it('the table has each range’s share in the same bin', () => {
-  const { head, rows } = tableOf(shares([101, 199], { rival: named('rival', [102]) }).chart);
+  const { head, rows } = tableOf(shares([101, 199], { rivals: [named('rival', [102])] }).chart);
   expect([head, rows[0]]).toEqual([
     ['downtime', 'own', 'rival'],
     ['100 to 105 ms', '50.0%', '100%'],
@@ -107,7 +107,7 @@ it('the table has each range’s share in the same bin', () => {
 });
 
 it('the CSV has the bins that are drawn for both ranges', () => {
-  const { chart } = shares([101, 102, 103, 151], { rival: named('150–300 ms', [199]) });
+  const { chart } = shares([101, 102, 103, 151], { rivals: [named('150–300 ms', [199])] });
   expect(
     chart
       .data()

@@ -3,14 +3,8 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { ASSUMED_WRITE, withFlush } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { restated } from '../../../src/shared/experiment/liveSettings';
-import {
-  beyondSetup,
-  clusterKey,
-  experimentOf,
-  NO_FAULTS,
-  sameSetup,
-  setupOf,
-} from '../../../src/shared/pools/setup';
+import { clusterKey } from '../../../src/shared/pools/design';
+import { beyondSetup, experimentOf, NO_FAULTS, sameSetup, setupOf } from '../../../src/shared/pools/setup';
 
 const fixed = (ms) => ({ kind: 'fixed', ms });
 const setupWith = (change) => ({

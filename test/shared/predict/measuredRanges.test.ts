@@ -44,7 +44,7 @@ const bestOf = (ranges) => bestMeasured(ranges)?.best.map(({ id }) => id);
 function words(ranges, current = usual, recommended = wider, badDays = {}) {
   const verdict = bestMeasured(ranges)!;
   const chosen = chosenRange(verdict, [recommended.id, current.id])!;
-  const subjects = { chosen, current: current.timeouts, recommended: recommended.timeouts };
+  const subjects = { chosen, currentId: current.id, recommendedId: recommended.id };
   const { headline, why } = verdictInWords(verdict, { ...subjects, badDayMsOf: ({ id }) => badDays[id] });
   return `${headline}. ${why}`;
 }
@@ -128,7 +128,7 @@ describe('a trade-off', () => {
   const [quick, calm] = [range(150, 300, 0.2, 800), range(150, 450, 0.11, 780, { p50: 272 })];
   function verdictOn(recommended, predictedP50Ms) {
     const verdict = bestMeasured([quick, calm]);
-    const subjects = { chosen: recommended, current: quick.timeouts, recommended: recommended.timeouts };
+    const subjects = { chosen: recommended, currentId: quick.id, recommendedId: recommended.id };
     return verdictInWords(verdict, {
       ...subjects,
       confirmedAgainst: confirmedAgainst(verdict, recommended, predictedP50Ms),

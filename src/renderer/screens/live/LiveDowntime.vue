@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import { useLabStore } from '../../state/cluster/labStore';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { Pool } from '../../../shared/pools/pool';
+import { rowName } from '../../../shared/pools/rangeRows';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { rangeInWords } from '../../basics/format';
 import { NO_SPREAD } from '../../../shared/results/spread';
@@ -14,6 +15,7 @@ import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useAgreement } from '../../state/subject/useAgreement';
 import { usePoolRun } from '../../state/subject/usePoolRun';
+import type { TableRow } from '../../state/subject/tableRows';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
@@ -30,32 +32,51 @@ const subject = useSubjectStore();
 const tuning = useTuningStore();
 const table = useTableStore();
 const agreement = useAgreement();
-const rival = usePoolRun(computed(() => table.rival));
+
+/** More outlines than this would hide each other. */
+const MOST_RIVALS = 5;
 
 const kind = computed(() => measurement.options.kind);
-function nameOf(pool: Pool | null): string {
-  const { label = rangeInWords(tuning.settings), detail } =
-    table.rows.find(({ id }) => id === pool?.id) ?? {};
+function nameOf(row: TableRow | undefined): string {
   if (hasNodeTimeouts(tuning.settings) && table.rows.length === 1) return 'Ranges per node';
-  const isAmbiguous = table.rows.filter((row) => row.label === label).length > 1;
-  return isAmbiguous && detail ? `${label}, ${detail}` : label;
+  if (row === undefined) return rangeInWords(tuning.settings);
+  const isAmbiguous = table.rows.filter((other) => rowName(other) === rowName(row)).length > 1;
+  return isAmbiguous && row.detail ? `${rowName(row)}, ${row.detail}` : rowName(row);
 }
-const colourOf = (pool: Pool | null) =>
-  table.colourOf(timeoutsOf(pool?.experiment.cluster ?? tuning.settings));
-// Separate computeds keep the chart from being rebuilt by frames that change none of its parts.
-const name = computed(() => (tuning.faults === null ? nameOf(subject.result) : `With ${tuning.faults}`));
-const colour = computed(() => colourOf(subject.result));
-const rivalName = computed(() => (tuning.faults === null ? nameOf(table.rival) : 'Without faults'));
-const rivalColour = computed(() => (tuning.faults === null ? colourOf(table.rival) : 'grey'));
-const rivalSpread = computed(() => rival.run.value?.spread ?? NO_SPREAD);
 /** Returns a pool's settings, which stay the same object while the pool gains trials. */
 const testedIn = (pool: () => Pool | null) =>
   computed<Tested | undefined>((last) => {
     const { experiment } = pool() ?? {};
     return share(last, experiment && { experiment });
   });
+// Separate computeds keep the chart from being rebuilt by frames that change none of its parts.
+const name = computed(() => {
+  if (tuning.faults !== null) return `With ${tuning.faults}`;
+  const id = subject.result?.id;
+  return nameOf(table.rows.find((row) => (id === undefined ? row.isCurrent : row.id === id)));
+});
+const colour = computed(() => table.colourAt(timeoutsOf(tuning.settings)));
 const tested = testedIn(() => subject.result);
-const rivalTested = testedIn(() => table.rival);
+
+/** The table's other measured rows. Beside trials with faults, only the same design without them. */
+const otherRows = computed(() =>
+  table.ranked.filter(({ id, measured, isCurrent }) =>
+    tuning.faults === null ? measured !== null && isCurrent !== true : id === subject.healthy?.id,
+  ),
+);
+const rivals = Array.from({ length: MOST_RIVALS }, (_, at) => {
+  const pool = computed(() => otherRows.value[at]?.measured ?? null);
+  const { run } = usePoolRun(pool);
+  const spread = computed(() => run.value?.spread ?? NO_SPREAD);
+  const ownName = computed(() => (tuning.faults === null ? nameOf(otherRows.value[at]) : 'Without faults'));
+  const ownColour = computed(() => (tuning.faults === null && otherRows.value[at]?.colour) || 'grey');
+  const ownTested = testedIn(() => pool.value);
+  return computed(() =>
+    spread.value.trials === 0
+      ? []
+      : [{ name: ownName.value, colour: ownColour.value, spread: spread.value, tested: ownTested.value }],
+  );
+});
 /** The pinned runs, each labelled with its given name and with the settings in which it differs from the others. */
 const pinned = computed(() => {
   const runs = pins.pinned.filter(({ experiment }) => experiment.kind === kind.value);
@@ -70,15 +91,7 @@ const pinned = computed(() => {
 const overlay = computed(() => ({
   name: name.value,
   colour: colour.value,
-  rival:
-    rivalSpread.value.trials === 0
-      ? null
-      : {
-          name: rivalName.value,
-          colour: rivalColour.value,
-          spread: rivalSpread.value,
-          tested: rivalTested.value,
-        },
+  rivals: rivals.flatMap(({ value }) => value),
   prediction: testedByPrediction(tuning.setup),
   pinned: pinned.value,
   // An election in which more than the old leader was missing belongs to a smaller cluster.
@@ -100,7 +113,7 @@ const invitation = computed(() => {
   ) {
     return current.problem;
   }
-  const hasChart = predictedMs.value.length > 0 || overlay.value.rival !== null;
+  const hasChart = predictedMs.value.length > 0 || overlay.value.rivals.length > 0;
   if (hasChart || measurement.running) return '';
   if (tuning.unsurvivable !== null) return 'A crash would leave no leader.';
   if (prediction.whyNoLeader !== null) return 'Without a lasting leader, there is no failover to time.';

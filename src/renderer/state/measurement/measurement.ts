@@ -1,4 +1,4 @@
-import type { Timeouts } from '../../../shared/predict/advice';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasurementFrame, MeasurementProgress } from '../../../shared/contract/measurement';
 import type { RunData } from '../../../shared/results/runs/run';
 import type { Experiment } from '../../../shared/experiment/experiment';
@@ -35,14 +35,14 @@ export interface LiveMeasurement extends Measurement {
 /** The latest measurement, and the last one before it that has trials. */
 export interface Measurements {
   readonly current: LiveMeasurement | null;
-  /** The other run of a comparison that measures both of its ranges; otherwise null. */
-  readonly second: LiveMeasurement | null;
-  /** The two ranges if the latest measurement is a comparison; otherwise null. */
-  readonly compared: readonly Timeouts[] | null;
+  /** The other runs of a comparison. */
+  readonly others: readonly LiveMeasurement[];
+  /** The designs if the latest measurement is a comparison; otherwise null. */
+  readonly compared: readonly ClusterSettings[] | null;
   readonly before: LiveMeasurement | null;
 }
 
-export const NO_MEASUREMENTS: Measurements = { current: null, second: null, compared: null, before: null };
+export const NO_MEASUREMENTS: Measurements = { current: null, others: [], compared: null, before: null };
 
 export function madeWord(run: Pick<Measurement, 'experiment'> | null): 'measured' | 'simulated' {
   return run?.experiment.engine === 'simulation' ? 'simulated' : 'measured';
@@ -57,13 +57,15 @@ export function reduceMeasurements(
   const isSame = current?.runId === first.runId;
   if (isSame && current.state !== 'running' && current.state === first.state && newTrials.length === 0)
     return known;
-  const second = comparison?.second ?? null;
-  const trialsOf = (isSecond: boolean) =>
-    newTrials.filter(({ runId }) => (runId === second?.runId) === isSecond);
+  const others = comparison?.others ?? [];
+  const trialsOf = (at: number) =>
+    newTrials.filter(({ runId }) => others.findIndex((other) => other.runId === runId) === at);
   return {
-    current: advance(isSame ? current : null, { ...first, newTrials: trialsOf(false) }),
-    second: second && advance(isSame ? known.second : null, { ...second, newTrials: trialsOf(true) }),
-    compared: share(known.compared, comparison?.ranges ?? null),
+    current: advance(isSame ? current : null, { ...first, newTrials: trialsOf(-1) }),
+    others: others.map((other, at) =>
+      advance((isSame && known.others[at]) || null, { ...other, newTrials: trialsOf(at) }),
+    ),
+    compared: share(known.compared, comparison?.designs ?? null),
     before: !isSame && current !== null && current.done > 0 ? current : known.before,
   };
 }

@@ -108,8 +108,8 @@ export const useMeasurementStore = defineStore('measurement', () => {
     runId === undefined ? null : (agreements.value.get(runId) ?? null);
 
   const current = computed(() => known.value.current);
-  /** The runs of the latest measurement: two in a comparison that measures both of its ranges. */
-  const runs = computed(() => [known.value.current, known.value.second].filter((run) => run !== null));
+  /** The runs of the latest measurement: one per design that a comparison measures. */
+  const runs = computed(() => [known.value.current, ...known.value.others].filter((run) => run !== null));
   const compared = computed(() => known.value.compared);
   const before = computed(() => known.value.before);
   const running = computed(() => isRunning(known.value.current));

@@ -39,6 +39,8 @@ export interface Answer {
   readonly verdict: TargetVerdict | null;
 }
 
+export const SETTINGS_CHANGED = 'Nothing was measured, because the settings have changed since the click.';
+
 /** Store for the Live screen's verdict on the current timeout range, and for confirming a recommended one. */
 export const useAnswerStore = defineStore('answer', () => {
   const tuning = useTuningStore();
@@ -158,7 +160,7 @@ export const useAnswerStore = defineStore('answer', () => {
     const wanted = tuning.healthy;
     if (!(await applied)) return;
     if (sameSetup(wanted, tuning.healthy)) await settle();
-    else useToastStore().problem('Nothing was measured, because the settings have changed since the click.');
+    else useToastStore().problem(SETTINGS_CHANGED);
   }
 
   return {

@@ -5,6 +5,7 @@ import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withFlush } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
+import { sameCurve } from '../../../shared/pools/design';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import type { CurveLine } from '../../../shared/predict/curve';
 import { sweepSchema, withDefaultCapOfCells } from '../../../shared/sweep/sweep';
@@ -66,8 +67,12 @@ export const useCurveStore = defineStore('curve', () => {
   const recommended = computed<Timeouts | null>((last) =>
     timeoutsOrNull(last, recommendation.recent?.settings),
   );
-  /** The range that the verdict advises, or null. */
-  const advised = computed<Timeouts | null>((last) => timeoutsOrNull(last, verdicts.judgement.advised));
+  /** The range that the verdict advises, or the recommended one if it advises other switches; null if there is none. */
+  const advised = computed<Timeouts | null>((last) => {
+    const design = verdicts.judgement.advised;
+    const isOnThisCurve = design === null || sameCurve(design, tuning.healthy.settings);
+    return timeoutsOrNull(last, isOnThisCurve ? design : recommendation.recent?.settings);
+  });
 
   /** The end of the scale that the slider and the curves share, ms. A drag does not change it. */
   const endMs = computed<number>((last) => {

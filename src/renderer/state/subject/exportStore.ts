@@ -10,6 +10,7 @@ import {
   type TrialsCsv,
 } from '../../../shared/results/export';
 import { resultsInName } from '../../../shared/results/exportName';
+import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
 import type { SweepExportKind } from '../../../shared/sweep/sweepData';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSaving } from '../export/saving';
@@ -90,7 +91,7 @@ export const useExportStore = defineStore('export', () => {
     });
   }
 
-  /** Returns the exports of a table of timeout ranges and of its trials, or none if no row is measured. */
+  /** Returns the exports of a table of designs and of its trials, or none if no row is measured. */
   function ofRanges(
     title: string,
     rows: readonly RangeRow[],
@@ -158,8 +159,28 @@ export const useExportStore = defineStore('export', () => {
     }
   });
 
+  /** The report on Live's measured rows, or none if fewer than two are runs. Its baseline is the current design. */
+  const liveReport = computed((): Export[] => {
+    const measured = table.ranked.flatMap((row) => row.measured ?? []);
+    const ofRuns = measured
+      .filter(({ parts }) => parts.every(({ of }) => 'runId' in of))
+      .slice(0, MOST_COMPARED);
+    const [baseline, second] = ofRuns;
+    if (baseline === undefined || second === undefined) return [];
+    const request = {
+      runIds: table.rows.flatMap(({ id }) => (ofRuns.some((pool) => pool.id === id) ? id : [])),
+      baseline: baseline.id,
+      trials: 'all' as const,
+      pooled: ofRuns.map(({ parts }) => parts.map(({ id }) => id)),
+    };
+    const about =
+      ofRuns.length === measured.length
+        ? REPORT.about
+        : `${ofRuns.length} of ${measured.length} rows: at most ${MOST_COMPARED}, and no sweep cells`;
+    return [{ ...REPORT, about, save: () => saveOffer((api) => api.exportComparison(request)) }];
+  });
   const ofLiveRanges = computed(() =>
-    view.screen === 'live' ? ofRanges('ranges', table.rows, table.obtainRows) : [],
+    view.screen === 'live' ? [...ofRanges('ranges', table.rows, table.obtainRows), ...liveReport.value] : [],
   );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0

@@ -1,18 +1,23 @@
 import { defineStore } from 'pinia';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { sameDesign } from '../../../shared/pools/design';
 import type { Pool } from '../../../shared/pools/pool';
-import { beyondSetup, sameTimeouts, setupKey, type Setup } from '../../../shared/pools/setup';
+import { beyondSetup, setupKey, type Setup } from '../../../shared/pools/setup';
 import type { Forecast } from '../../../shared/predict/forecast';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
+import { useImprovementStore } from './improvementStore';
 import { usePredictionStore } from './predictionStore';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useMaySimulate } from './useLabAnswer';
 import { useLabCache } from './useLabCache';
 
-/** Store for the predicted figures of the current, the recommended and each measured range. */
+/** The number of rows with other hardware that get a forecast before an export needs it. A sweep can add hundreds. */
+const MOST_OTHERS = 12;
+
+/** Store for the predicted figures of the current, the recommended, the offered and the measured designs. */
 export const useForecastStore = defineStore('forecasts', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -20,11 +25,12 @@ export const useForecastStore = defineStore('forecasts', () => {
   const ranges = useRangesStore();
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
+  const improvements = useImprovementStore();
 
   /** Returns the cluster of a range or of its trials, or null if those are not leader crashes that a setup describes. */
   function setupOfRange(range: ClusterSettings | Pool): Setup | null {
     if (measurement.options.kind !== 'leader-crash') return null;
-    if (!('experiment' in range)) return ranges.setupAt(range);
+    if (!('experiment' in range)) return ranges.setupWith(range);
     return beyondSetup(range.experiment).length === 0 ? tuning.setupOfRun(range.experiment) : null;
   }
 
@@ -33,7 +39,11 @@ export const useForecastStore = defineStore('forecasts', () => {
     wanted: () => {
       if (lab.scenario !== null || !tuning.isKnown) return [];
       const named = [tuning.healthy.settings, recommendation.recent?.settings ?? []].flat();
-      return [...named, ...ranges.pools].flatMap((range) => setupOfRange(range) ?? []);
+      const { rivals, others } = ranges.byUrgency;
+      const offered = improvements.offers.map(({ settings }) => settings);
+      return [...named, ...rivals, ...offered, ...others.slice(0, MOST_OTHERS)].flatMap(
+        (range) => setupOfRange(range) ?? [],
+      );
     },
     keyOf: setupKey,
     ask: ({ settings, system, own }) => lab.lab().forecast({ settings, system, faults: own }),
@@ -41,18 +51,20 @@ export const useForecastStore = defineStore('forecasts', () => {
     mayAsk: () => maySimulate.value && recommendation.isComplete,
   });
 
-  /** Returns the figures of the large figure or the verdict for their range, which arrive before its forecast. */
+  /** Returns the figures of the large figure, the verdict or an offer for their design, which arrive before its forecast. */
   function earlyForecast(settings: ClusterSettings): Forecast | undefined {
     const { splitShare: splitVotes, p50Ms: p50DowntimeMs, p99Ms: p99DowntimeMs } = prediction.healthy;
-    if (sameTimeouts(settings, tuning.healthy.settings) && splitVotes !== null && p50DowntimeMs !== null)
+    if (sameDesign(settings, tuning.healthy.settings) && splitVotes !== null && p50DowntimeMs !== null)
       return {
         usual: { splitVotes, crashes: prediction.healthy.splitVotes.n, p50DowntimeMs, p99DowntimeMs },
         badDay: null,
       };
     const { recent } = recommendation;
-    return recent !== null && tuning.system === undefined && sameTimeouts(recent.settings, settings)
-      ? { usual: recent.outlook, badDay: null }
-      : undefined;
+    const usual =
+      recent !== null && tuning.system === undefined && sameDesign(recent.settings, settings)
+        ? recent.outlook
+        : improvements.offers.find((offer) => sameDesign(offer.settings, settings))?.recommended.outlook;
+    return usual && { usual, badDay: null };
   }
 
   function forecastOf(range: ClusterSettings | Pool): Forecast | undefined {

@@ -1,15 +1,20 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
-import { timeoutsOf, withTimeouts } from '../../../shared/predict/advice';
-import { improvementInWords, withChange } from '../../../shared/predict/improvement';
-import { rangeInWords } from '../../basics/format';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { withTimeouts, type Improvement } from '../../../shared/predict/advice';
+import { withChange, type WhatHelps } from '../../../shared/predict/improvement';
+import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
-import { useApplying } from '../tuning/useApplying';
 import { useRecommendationStore } from './recommendationStore';
 import { useLabAnswer } from './useLabAnswer';
+
+/** An offered change, with the design that it leads to. */
+export interface OfferedDesign extends Improvement {
+  readonly settings: ClusterSettings;
+}
 
 /** Store for what would help the Live screen's cluster more than a range, and for what splits its votes. */
 export const useImprovementStore = defineStore('improvement', () => {
@@ -17,7 +22,6 @@ export const useImprovementStore = defineStore('improvement', () => {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const recommendation = useRecommendationStore();
-  const applying = useApplying();
 
   function whyNone(): string | null {
     if (tuning.healthy.system !== undefined) return 'Only the built-in nodes are tried with other changes.';
@@ -31,33 +35,23 @@ export const useImprovementStore = defineStore('improvement', () => {
     () => recommendation.current !== null,
   );
 
-  /** The best improvement with its words, or null if there is none or it is pending. */
-  const best = computed(() => {
-    const [improvement] = answer.current.value?.improvements ?? [];
-    const { current } = recommendation;
-    if (improvement === undefined || current === null) return null;
-    const advised = { ...timeoutsOf(current.settings), outlook: current.outlook };
-    return {
-      improvement,
-      brief: improvementInWords(improvement, advised, 'brief'),
-      full: improvementInWords(improvement, advised, 'full'),
-    };
-  });
-
-  /** Applies the best improvement with its range, as one step that Undo reverts. */
-  async function apply(): Promise<void> {
-    if (best.value === null) return;
-    const { change, recommended } = best.value.improvement;
-    const wanted = withTimeouts(withChange(tuning.wanted, change), recommended);
-    await applying.applyUndoably(
-      `Applied: ${best.value.brief.action}, at ${rangeInWords(recommended)}.`,
-      wanted,
-    );
+  function offersIn(helps: WhatHelps | null): OfferedDesign[] {
+    return (helps?.improvements ?? []).map((improvement) => {
+      const { change, recommended } = improvement;
+      return {
+        ...improvement,
+        settings: withTimeouts(withChange(tuning.healthy.settings, change), recommended),
+      };
+    });
   }
 
   return {
-    best,
-    apply,
+    /** The offered changes. They stay while only the timeouts change, so that their rows do. */
+    offers: computed<OfferedDesign[]>((last) =>
+      share(last, whyNone() === null ? offersIn(answer.recent.value) : []),
+    ),
+    /** Resolves when the offers for the settings at the time of the call are known. */
+    obtain: answer.obtain,
     /** The causes of split votes, or null while pending. They stay while only the timeouts change. */
     splitCauses: computed(() => answer.recent.value?.splitCauses ?? null),
     isComplete: computed(() => answer.isComplete.value || recommendation.whyNone !== null),

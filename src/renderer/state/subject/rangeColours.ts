@@ -1,17 +1,13 @@
 import { RANGE_COLOURS, type ColourName } from '../../../shared/figures/look';
-import type { Timeouts } from '../../../shared/predict/advice';
 
 export type RangeColours = ReadonlyMap<string, ColourName>;
 
-export const colourKey = ({ minMs, maxMs, heartbeatMs }: Timeouts): string =>
-  [minMs, maxMs, heartbeatMs].join();
-
 /**
- * Gives each range a colour, by `colourKey`. A range that had one keeps it, and new ranges take the least used colours
- * in their order.
+ * Gives each design a colour. A design that had one keeps it, and new ones take the least used colours in their order.
+ *
+ * @param keys the `designKey` of each design
  */
-export function rangeColours(before: RangeColours, ranges: readonly Timeouts[]): RangeColours {
-  const keys = ranges.map(colourKey);
+export function rangeColours(before: RangeColours, keys: readonly string[]): RangeColours {
   const colours = new Map([...before].filter(([key]) => keys.includes(key)));
   const uses = (colour: ColourName): number => [...colours.values()].filter((used) => used === colour).length;
   for (const key of keys)

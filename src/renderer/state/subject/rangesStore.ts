@@ -1,25 +1,35 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { cached } from '../../../shared/basics/cache';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { Experiment } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import { settingsOf } from '../../../shared/experiment/liveSettings';
+import {
+  areRivals,
+  changeFrom,
+  clusterKey,
+  designBeside,
+  sameCurve,
+  sameDesign,
+} from '../../../shared/pools/design';
 import { taskOf } from '../../../shared/pools/method';
 import type { Pool } from '../../../shared/pools/pool';
-import { sameButTimeouts, sameTimeouts, setupKey, type Setup } from '../../../shared/pools/setup';
-import { timeoutsOf, withTimeouts } from '../../../shared/predict/advice';
+import { hasFaults, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
+import { rangeInWords } from '../../basics/format';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { isShown } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
+import { useImprovementStore } from './improvementStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useResultsStore } from './resultsStore';
 import { useSubjectStore } from './subjectStore';
 import { useLabCache } from './useLabCache';
 
-/** Store for the timeout ranges measured with the tuning panel's other settings, without faults. */
+/** Store for the designs that are measured with the tuning panel's network and load, without faults. */
 export const useRangesStore = defineStore('ranges', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -27,14 +37,24 @@ export const useRangesStore = defineStore('ranges', () => {
   const results = useResultsStore();
   const subject = useSubjectStore();
   const recommendation = useRecommendationStore();
+  const improvements = useImprovementStore();
   const applying = useApplying();
+
+  const cluster = computed(() => clusterKey(tuning.healthy));
+  const keys = new WeakMap<Experiment, string | null>();
+  /** Returns an experiment's `clusterKey`, or null if it has faults. */
+  const clusterOf = (experiment: Experiment): string | null =>
+    cached(keys, experiment, () => {
+      const setup = setupOf(experiment);
+      return hasFaults(setup) ? null : clusterKey(setup);
+    });
 
   function poolsOf(kind: ExperimentKind): Pool[] {
     if (lab.scenario !== null) return [];
     const alike = results.all.filter(
       (result) =>
         result.summary.trials > 0 &&
-        sameButTimeouts(tuning.setupOfRun(result.experiment), tuning.healthy) &&
+        clusterOf(result.experiment) === cluster.value &&
         isShown(result, { ...measurement.options, kind }, subject.selectedId),
     );
     return results.pooled(alike);
@@ -51,44 +71,63 @@ export const useRangesStore = defineStore('ranges', () => {
   const points = computed<Pool[]>((last) =>
     share(
       last,
-      leaderCrashes.value.filter((pool) => !isRunning(pool) && hasHeadlineRate(pool.summary)),
+      leaderCrashes.value.filter(
+        (pool) =>
+          !isRunning(pool) &&
+          hasHeadlineRate(pool.summary) &&
+          sameCurve(designOf(pool), tuning.healthy.settings),
+      ),
     ),
   );
 
-  /** Returns the tuning panel's setup without faults, and with the timeouts and heartbeat of other settings. */
-  const setupAt = (other: ClusterSettings): Setup => ({
-    ...tuning.healthy,
-    settings: withTimeouts(tuning.healthy.settings, timeoutsOf(other)),
+  const setupWith = (settings: ClusterSettings): Setup => ({ ...tuning.healthy, settings });
+  const designOf = (pool: Pool): ClusterSettings => designBeside(pool, tuning.healthy.settings);
+  /** The pools on the current hardware, on which the verdict waits, and then the others. */
+  const byUrgency = computed(() => {
+    const rivals = pools.value.filter((pool) => areRivals(designOf(pool), tuning.healthy.settings));
+    return { rivals, others: pools.value.filter((pool) => !rivals.includes(pool)) };
   });
 
   const stabilities = useLabCache({
     wanted: () =>
       [
-        tuning.settings,
-        recommendation.current?.settings ?? tuning.settings,
-        ...pools.value.map(({ experiment }) => settingsOf(experiment)),
-      ].map(setupAt),
+        tuning.healthy.settings,
+        recommendation.current?.settings ?? tuning.healthy.settings,
+        ...[...byUrgency.value.rivals, ...byUrgency.value.others].map(designOf),
+        ...improvements.offers.map(({ settings }) => settings),
+      ].map(setupWith),
     keyOf: setupKey,
     ask: ({ settings, system }) => lab.lab().stability({ ...settings, system }),
     mayAsk: () => lab.connection.kind === 'connected' && tuning.isKnown && !tuning.dragging,
   });
-  const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(setupAt(settings));
+  const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(setupWith(settings));
 
   /** Resolves to a `stabilityOf` for the pools at the time of the call, once the lab has calculated them all. */
   async function obtainStabilities(): Promise<typeof stabilityOf> {
-    const all = pools.value.map(({ experiment }) => settingsOf(experiment));
-    const known = await Promise.all(all.map((settings) => stabilities.obtain(setupAt(settings))));
-    return (settings) => known[all.findIndex((other) => sameTimeouts(other, settings))];
+    const all = pools.value.map(designOf);
+    const known = await Promise.all(all.map((settings) => stabilities.obtain(setupWith(settings))));
+    return (settings) => known[all.findIndex((other) => sameDesign(other, settings))];
   }
 
-  /** Applies a row's settings to the live cluster and shows its trials. */
-  async function select(id: string): Promise<void> {
+  /**
+   * Makes a design the current one, as one step that Undo reverts.
+   *
+   * @param id the pool whose trials to show, if the design is measured
+   */
+  async function select(design: ClusterSettings, id: string | null): Promise<void> {
     const pool = pools.value.find((one) => one.id === id);
-    if (pool === undefined) return;
-    const { experiment } = pool;
-    const { settings, system } = tuning.setupOfRun(experiment);
-    if (await applying.apply({ ...settings, system }, undefined, taskOf(experiment))) subject.selectedId = id;
+    const { settings: current, system } = tuning.healthy;
+    const message = sameCurve(design, current)
+      ? undefined
+      : `Applied: ${changeFrom(current, design)}, at ${rangeInWords(design)}.`;
+    const isApplied = await applying.apply(
+      { ...design, system },
+      undefined,
+      pool && taskOf(pool.experiment),
+      message,
+    );
+    if (isApplied && pool !== undefined) subject.selectedId = pool.id;
   }
 
-  return { pools, points, isRunning, setupAt, stabilityOf, obtainStabilities, select };
+  return { pools, byUrgency, points, isRunning, setupWith, stabilityOf, obtainStabilities, select };
 });

@@ -27,7 +27,7 @@ export interface LiveRecommendation {
   readonly fragileWidthMs: number;
   readonly warnings: readonly string[];
   readonly verdict: VerdictWords;
-  /** Whether the verdict keeps the current range without a condition, so that its sentences are the usual ones. */
+  /** Whether the verdict keeps the current range without a condition, so that its proviso is the usual one. */
   readonly isPlainKeep: boolean;
   /** A sentence on the limits of the advice, or ''. */
   readonly proviso: string;

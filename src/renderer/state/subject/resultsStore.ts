@@ -3,6 +3,7 @@ import { computed, shallowReactive, shallowRef, watch, watchEffect } from 'vue';
 import { cached } from '../../../shared/basics/cache';
 import { machineSettingsOf, type MachineSettings } from '../../../shared/cluster/machineSettings';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { statedTraits, traitsBeside, withTraits, type Traits } from '../../../shared/cluster/traits';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { restated } from '../../../shared/experiment/liveSettings';
 import type { Origin, PooledTrials } from '../../../shared/results/runs/run';
@@ -109,15 +110,23 @@ export const useResultsStore = defineStore('results', () => {
       : cellResults(info, latestCells.value, whereOf(info.origin, latestMachines.value));
   });
 
-  const machine = computed<MachineSettings & Pick<ClusterSettings, 'durability'>>((last) => {
+  const machine = computed<MachineSettings & Traits & Pick<ClusterSettings, 'durability'>>((last) => {
     const { settings } = tuning.healthy;
-    return share(last, { durability: settings.durability, ...machineSettingsOf(settings) });
+    return share(last, {
+      durability: settings.durability,
+      ...machineSettingsOf(settings),
+      ...statedTraits(settings),
+    });
   });
   /** Restates a result once per machine, so that results stay the same objects while a measurement runs. */
   const restate = computed(() => {
     const [settings, known] = [machine.value, new WeakMap<Result, Result>()];
     return (result: Result): Result =>
-      cached(known, result, () => ({ ...result, experiment: restated(result.experiment, settings) }));
+      cached(known, result, () => {
+        const { experiment } = result;
+        const cluster = withTraits(experiment.cluster, traitsBeside(experiment.cluster, settings));
+        return { ...result, experiment: restated({ ...experiment, cluster }, settings) };
+      });
   });
 
   /**

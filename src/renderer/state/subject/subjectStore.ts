@@ -85,7 +85,7 @@ export const useSubjectStore = defineStore('subject', () => {
   /** Whether a pool was measured on this machine, and with the method that a new measurement would use. */
   function isOwn({ experiment, elsewhere }: Pool): boolean {
     const options = asMeasured(measurement.options, tuning.system);
-    const method = methodOf({ ...options, cluster: tuning.settings, concurrency: 1 });
+    const method = methodOf({ ...options, cluster: experiment.cluster, concurrency: 1 });
     return (
       elsewhere === null && methodOf(experiment) === method && unusualStretchInWords(experiment) === null
     );

@@ -1,45 +1,54 @@
-import { same } from '../../../shared/basics/same';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { hasDesign, sameDesign } from '../../../shared/pools/design';
 import { isAlike, type Pool } from '../../../shared/pools/pool';
 import { rangeRows, standingIn, type RangeRow } from '../../../shared/pools/rangeRows';
-import { sameTimeouts } from '../../../shared/pools/setup';
-import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
-import { poolAt, type Judgement } from './verdict';
+import { poolOf, type Judgement } from './verdict';
 
 export type TableRow = RangeRow & { readonly settings: ClusterSettings; readonly measured: Pool | null };
 
 export interface TableContent {
   readonly current: ClusterSettings;
-  /** The pools of the cluster's other settings, without faults, finished or running. */
+  /** The pools of all designs without faults, finished or running, newest first. */
   readonly pools: readonly Pool[];
   readonly isRunning: (pool: Pool | null) => boolean;
+  /** The offered changes, each with a sentence on its gain and its cost. */
+  readonly offers: readonly { readonly settings: ClusterSettings; readonly words: string }[];
   readonly judgement: Pick<Judgement, 'compared' | 'verdict' | 'confirmedAgainst' | 'advised'>;
 }
 
+/** The number of rows that the table shows without scrolling. */
+export const ROWS_IN_VIEW = 4;
+
+const isRowOf = ({ measured, settings }: TableRow, design: ClusterSettings): boolean =>
+  measured === null ? sameDesign(settings, design) : hasDesign(measured, design);
+
 /**
- * Builds Live's table: a row for each pool, and for the current and the advised range. A running
+ * Builds Live's table: a row for each pool, and for the current, the advised and each offered design. A running
  * measurement stands in for the pool that it will join.
  */
-export function tableRows({ current, pools, isRunning, judgement }: TableContent): TableRow[] {
+export function tableRows({ current, pools, isRunning, offers, judgement }: TableContent): TableRow[] {
   const { compared, advised } = judgement;
   const running = pools.filter(isRunning);
   const joined = pools.filter((pool) => !isRunning(pool) && running.some((other) => isAlike(other, pool)));
   const shown = pools.filter((pool) => !joined.includes(pool));
-  const named = advised === null || sameTimeouts(advised, current) ? [current] : [current, advised];
-  const unmeasured = named.filter((settings) => poolAt(settings, shown) === undefined);
+  const named = [current, advised ?? current, ...offers.map(({ settings }) => settings)];
+  const unmeasured = named.filter(
+    (design, at) =>
+      named.findIndex((other) => sameDesign(other, design)) === at && poolOf(design, shown) === undefined,
+  );
   const verdict = running.length === 0 ? judgement.verdict : null;
+  const advisedPool = poolOf(advised, [...compared.filter((one) => shown.includes(one)), ...shown]) ?? null;
 
   return rangeRows(shown, unmeasured).map((row): TableRow => {
-    const { id, settings, measured: pool } = row;
+    const { id, measured: pool } = row;
     const earlier = pool && joined.find((other) => isAlike(other, pool));
-    const candidates = [...compared.filter((one) => shown.includes(one)), ...shown];
-    const standsForRange = pool === null || pool === poolAt(settings, candidates);
     return {
       ...row,
       earlierTrials: earlier?.summary.trials,
       isRunning: isRunning(pool),
-      isCurrent: sameTimeouts(settings, current),
-      isRecommended: standsForRange && advised !== null && sameTimeouts(settings, advised),
+      isCurrent: isRowOf(row, current),
+      isRecommended: advised !== null && pool === advisedPool && isRowOf(row, advised),
+      offer: offers.find(({ settings }) => isRowOf(row, settings))?.words,
       isConfirmed: judgement.confirmedAgainst !== undefined && id === verdict?.chosen.id,
       standing: standingIn(verdict, id),
     };
@@ -47,26 +56,27 @@ export function tableRows({ current, pools, isRunning, judgement }: TableContent
 }
 
 /**
- * Picks the trials that the histogram draws beside the current range's: of the advised range, else of the current
- * range's last rival, else of the strongest other range.
+ * Orders rows by their claim to be in view: the current and the advised design, those of the latest comparison, the
+ * offers, and then the most recently measured.
  *
- * @param lastCompared the ranges of the latest measurement, if it is a comparison
+ * @param pools newest first
+ * @param lastCompared the designs of the latest measurement, if it is a comparison
  */
-export function rivalPool(
-  { current, pools, isRunning, judgement }: TableContent,
-  lastCompared: readonly Timeouts[] | null,
-): Pool | null {
-  const { compared, verdict, advised } = judgement;
-  const own = timeoutsOf(current);
-  const among = [...pools.filter(isRunning), ...compared];
-  const wanted = [
-    timeoutsOf(advised ?? current),
-    ...(lastCompared?.some((one) => same(one, own)) ? lastCompared : []),
-    ...(verdict?.best.map(({ timeouts }) => timeouts) ?? []),
-    ...compared.map(({ experiment }) => timeoutsOf(experiment.cluster)),
+export function byPrecedence(
+  rows: readonly TableRow[],
+  pools: readonly Pool[],
+  lastCompared: readonly ClusterSettings[] | null,
+): TableRow[] {
+  const compared = rows.filter((row) => lastCompared?.some((design) => isRowOf(row, design)));
+  const rowOf = new Map(rows.map((row) => [row.id, row]));
+  return [
+    ...new Set([
+      ...rows.filter(({ isCurrent }) => isCurrent),
+      ...rows.filter(({ isRecommended }) => isRecommended),
+      // The user has left a comparison behind once the current design is none of its own.
+      ...(compared.some(({ isCurrent }) => isCurrent) ? compared : []),
+      ...rows.filter(({ offer }) => offer !== undefined),
+      ...pools.flatMap(({ id }) => rowOf.get(id) ?? []),
+    ]),
   ];
-  const [first = null] = wanted
-    .filter((timeouts) => !same(timeouts, own))
-    .flatMap((timeouts) => among.filter(({ experiment }) => same(timeoutsOf(experiment.cluster), timeouts)));
-  return first;
 }

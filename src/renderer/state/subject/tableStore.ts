@@ -1,80 +1,106 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { statementOf } from '../../../shared/experiment/liveSettings';
 import { RECOMMENDED_COLOUR, type ColourName } from '../../../shared/figures/look';
+import { designKey } from '../../../shared/pools/design';
 import type { Pool } from '../../../shared/pools/pool';
 import { beyondSetup, setupKey } from '../../../shared/pools/setup';
-import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
+import { improvementSentence } from '../../../shared/predict/improvement';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useToastStore } from '../view/toastStore';
 import { useForecastStore } from './forecastStore';
+import { useImprovementStore } from './improvementStore';
 import { usePredictionStore } from './predictionStore';
-import { colourKey, rangeColours, type RangeColours } from './rangeColours';
+import { rangeColours, type RangeColours } from './rangeColours';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
-import { useSubjectStore } from './subjectStore';
-import { rivalPool, tableRows, type TableContent, type TableRow } from './tableRows';
+import { byPrecedence, ROWS_IN_VIEW, tableRows, type TableContent, type TableRow } from './tableRows';
 import { useMaySimulate } from './useLabAnswer';
 import { useLabCache } from './useLabCache';
 import { judge } from './verdict';
 import { useVerdictStore } from './verdictStore';
 
-/** Store for the Live screen's table of timeout ranges, with each row's predictions and colour. */
+/** Store for the Live screen's table of designs, with each row's predictions and colour. */
 export const useTableStore = defineStore('table', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const toasts = useToastStore();
   const ranges = useRangesStore();
-  const subject = useSubjectStore();
+  const improvements = useImprovementStore();
   const verdicts = useVerdictStore();
   const forecasts = useForecastStore();
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
 
+  const offers = computed(() => {
+    const { recent } = recommendation;
+    if (recent === null || measurement.options.kind !== 'leader-crash') return [];
+    const advised = { ...timeoutsOf(recent.settings), outlook: recent.outlook };
+    return improvements.offers.map((offer) => ({
+      settings: offer.settings,
+      words: improvementSentence(offer, advised),
+    }));
+  });
   const content = computed((): TableContent => ({
     current: tuning.healthy.settings,
     pools: ranges.pools,
     isRunning: ranges.isRunning,
+    offers: offers.value,
     judgement: verdicts.judgement,
   }));
   const bare = computed(() => (lab.scenario !== null || !tuning.isKnown ? [] : tableRows(content.value)));
 
   const colours = computed<RangeColours>((last = new Map<string, ColourName>()) => {
-    // The oldest ranges come first, so that a reloaded window gives most of them the same colours.
-    const measured = ranges.pools.toReversed().map(({ experiment }) => experiment.cluster);
-    const all = [...measured, tuning.settings, ...bare.value.map(({ settings }) => settings)];
-    return rangeColours(last, all.map(timeoutsOf));
+    // The oldest designs come first, so that a reloaded window gives most of them the same colours.
+    const measured = ranges.pools.toReversed().map(({ experiment }) => statementOf(experiment));
+    const all = [...measured, tuning.healthy.settings, ...bare.value.map(({ settings }) => settings)];
+    return rangeColours(last, all.map(designKey));
   });
-  /** The `colourKey` of the advised range. Null if that range is unstable, and only the nearest to the goals. */
+  /** The `designKey` of the advised design. Null if that is unstable, and only the nearest to the goals. */
   const recommendedKey = computed(() => {
     const { advised } = verdicts.judgement;
     if (advised === null) return null;
     const stability = ranges.stabilityOf(advised);
     const isSound =
       stability === undefined ? recommendation.recent?.warnings.length === 0 : stability.risk !== 'unstable';
-    return isSound ? colourKey(timeoutsOf(advised)) : null;
+    return isSound ? designKey(advised) : null;
   });
-  function colourOf(timeouts: Timeouts): ColourName {
-    const key = colourKey(timeouts);
+  function colourOf(design: ClusterSettings): ColourName {
+    const key = designKey(design);
     return key === recommendedKey.value ? RECOMMENDED_COLOUR : (colours.value.get(key) ?? 'grey');
   }
+  /** Returns the colour of the current design with other timeouts. */
+  const colourAt = (timeouts: Timeouts): ColourName =>
+    colourOf(withTimeouts(tuning.healthy.settings, timeouts));
 
   /** Whether the panel's stability holds for a row. A run with its own write time or timers has another. */
   const hasPanelSetup = ({ measured }: TableRow): boolean =>
     measured === null || beyondSetup(measured.experiment).length === 0;
   const rangeOf = ({ settings, measured }: TableRow) => measured ?? settings;
 
-  const rows = computed(() =>
+  const sorted = computed(() =>
     bare.value.map((row): TableRow => ({
       ...row,
       stability: hasPanelSetup(row) ? ranges.stabilityOf(row.settings) : undefined,
       forecast: forecasts.forecastOf(rangeOf(row)),
-      colour: colourOf(timeoutsOf(row.settings)),
+      colour: colourOf(row.settings),
     })),
   );
+  /** The rows by their claim to be in view. */
+  const ranked = computed(() => byPrecedence(sorted.value, ranges.pools, measurement.compared));
+  /** The rows in view, and then the others. Each part stays sorted, so that a click on a row seldom moves it. */
+  const rows = computed(() => {
+    const inView = ranked.value.slice(0, ROWS_IN_VIEW);
+    return [true, false].flatMap((isInView) =>
+      sorted.value.filter((row) => inView.includes(row) === isInView),
+    );
+  });
 
   async function obtainForecast(row: TableRow): Promise<Forecast | undefined> {
     const forecast = await forecasts.obtain(rangeOf(row));
@@ -95,7 +121,7 @@ export const useTableStore = defineStore('table', () => {
       Promise.all(shown.map(obtainForecast)),
     ]);
     const isRunning = (pool: Pool | null) => pool !== null && !evidence.pools.includes(pool);
-    return tableRows({ current, pools, isRunning, judgement: judge(evidence) })
+    return tableRows({ current, pools, isRunning, offers: [], judgement: judge(evidence) })
       .filter(({ measured }) => measured !== null)
       .map((row) => ({
         ...row,
@@ -103,11 +129,6 @@ export const useTableStore = defineStore('table', () => {
         forecast: predicted[shown.findIndex(({ id }) => id === row.id)],
       }));
   }
-
-  /** The trials that the histogram draws beside those on screen. Beside trials with faults, those without. */
-  const rival = computed(() =>
-    tuning.faults === null ? rivalPool(content.value, measurement.compared) : subject.healthy,
-  );
 
   /** Whether no row and no predicted cell is still to come. */
   const isComplete = computed(() => recommendation.isComplete && forecasts.isComplete);
@@ -127,5 +148,5 @@ export const useTableStore = defineStore('table', () => {
   /** The current range's predicted split-vote rate with jitter, if that rate is notably higher. */
   const caveats = computed(() => (currentSetup.value && allCaveats.answerTo(currentSetup.value)) ?? {});
 
-  return { rows, caveats, isComplete, rival, colourOf, obtainRows };
+  return { rows, ranked, caveats, isComplete, colourAt, obtainRows };
 });

@@ -1,5 +1,5 @@
 import { computed, shallowRef, type Ref } from 'vue';
-import { clusterKey } from '../../../shared/pools/setup';
+import { clusterKey } from '../../../shared/pools/design';
 import type { ClusterRun, RunListing } from '../../../shared/results/runs/listing';
 import { keepLoaded } from '../../basics/keepLoaded';
 import { share } from '../../basics/share';
@@ -7,7 +7,7 @@ import { useLabStore } from '../cluster/labStore';
 import { useRunsStore } from '../runs/runsStore';
 import { useTuningStore } from '../tuning/tuningStore';
 
-/** Loads the stored runs of the tuning panel's cluster, with any timeouts and faults. */
+/** Loads the stored runs of the tuning panel's network and load, with any design and faults. */
 export function useClusterRuns(selectedId: Readonly<Ref<string | null>>) {
   const lab = useLabStore();
   const runs = useRunsStore();

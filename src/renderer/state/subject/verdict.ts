@@ -1,6 +1,5 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import { settingsOf } from '../../../shared/experiment/liveSettings';
 import {
   bestMeasured,
   chosenRange,
@@ -11,14 +10,15 @@ import {
   type JudgedRange,
   type RangesVerdict,
 } from '../../../shared/predict/measuredRanges';
-import type { Pool } from '../../../shared/pools/pool';
+import { areRivals, designBeside, hasDesign, sameCurve, sameDesign } from '../../../shared/pools/design';
+import type { JudgedDesign } from '../../../shared/pools/hardwareWords';
+import { wayOf, type Pool } from '../../../shared/pools/pool';
 import { comparablePools, judgedRange, standingIn } from '../../../shared/pools/rangeRows';
-import { sameTimeouts } from '../../../shared/pools/setup';
-import { withTimeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
 import type { Stability } from '../../../shared/predict/stability';
 import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { verdictOn } from '../../../shared/results/target';
+import { doubtsOn } from './doubts';
 import { predictedRange, type LiveRecommendation } from './recommendation';
 
 /** The inputs of the Live screen's verdict: the settings, recommendation and trials of its cluster without faults. */
@@ -27,16 +27,18 @@ export interface Evidence {
   readonly kind: ExperimentKind;
   /** The highest acceptable split-vote rate, or null. */
   readonly target: number | null;
-  /** The recommendation for the current range, or null if there is none or it is pending. */
+  /** The recommendation for the current design, or null if there is none or it is pending. */
   readonly recommendation: LiveRecommendation | null;
   readonly isPending: boolean;
-  /** Whether the current range has no leader to crash, so that it cannot be measured. */
+  /** Whether the current design has no leader to crash, so that it cannot be measured. */
   readonly isLeaderless?: boolean;
   /** The recommended settings or, while they are pending after a change of the range, the previous ones. */
   readonly recommended: ClusterSettings | null;
   /** The predicted median downtime of `recommended`, or null. */
   readonly recommendedP50Ms: number | null;
-  /** The finished pools without faults, newest first. */
+  /** The designs of the offered changes. */
+  readonly offered: readonly ClusterSettings[];
+  /** The finished pools of all designs without faults, newest first. */
   readonly pools: readonly Pool[];
   /** Whether a new measurement would join a pool. */
   readonly isOwn: (pool: Pool) => boolean;
@@ -51,110 +53,192 @@ export type Step = 'decideTarget' | 'compare' | 'measure' | 'measureMore' | 'use
 
 export interface Judgement {
   readonly step: Step;
-  /** The pools that can be compared with each other. */
+  /** The pools on the current hardware that can be compared with each other. */
   readonly compared: readonly Pool[];
   /** The verdict of the measurements, or null while the prediction is shown instead. */
-  readonly verdict: (RangesVerdict & { readonly chosen: JudgedRange }) | null;
-  /** The range that ties with the recommended one, if the measurements confirm the latter. */
+  readonly verdict: (RangesVerdict<JudgedDesign> & { readonly chosen: JudgedDesign }) | null;
+  /** The design that ties with the recommended one, if the measurements confirm the latter. */
   readonly confirmedAgainst: JudgedRange | undefined;
   /** A measured range that is better than the prediction for the recommended one, if that is not measured. */
-  readonly overruling: JudgedRange | undefined;
-  /** The one range that the screen advises, or null if there is none yet. */
+  readonly overruling: JudgedDesign | undefined;
+  /** The one design that the screen advises, or null if there is none yet. It has the current hardware. */
   readonly advised: ClusterSettings | null;
+  /** The advised design with its measured figures, and the designs with other hardware; null if it is not measured. */
+  readonly hardware: { readonly own: JudgedDesign; readonly others: readonly JudgedDesign[] } | null;
+  /** A pool of the current, the recommended or a best design whose trials are in doubt. */
+  readonly doubted: Pool | undefined;
   /** The measured range that `verdict` would choose without the unstated traits, if they matter. */
   readonly withoutTraits: WithoutTraits | null;
 }
 
-export function poolAt(settings: ClusterSettings | null, among: readonly Pool[]): Pool | undefined {
-  return among.find(({ experiment }) => settings !== null && sameTimeouts(experiment.cluster, settings));
+/** A measurement that is merely worse than predicted is evidence, and does not count as doubted. */
+const isDoubted = (pool: Pool): boolean => doubtsOn(pool).length > 0;
+
+export function poolOf(design: ClusterSettings | null, among: readonly Pool[]): Pool | undefined {
+  return among.find((pool) => design !== null && hasDesign(pool, design));
 }
 
-/** Decides which range the Live screen advises, on what grounds, and what the user should do next. */
+/** Decides which design the Live screen advises, on what grounds, and what the user should do next. */
 export function judge(evidence: Evidence): Judgement {
-  const { current, recommended, isPending } = evidence;
-  const compared = comparablePools(evidence.pools, evidence.isOwn);
-  const judged = judgedRanges(compared, evidence);
+  const { current, recommended, isPending, pools } = evidence;
+  const rivals = pools.filter((pool) => areRivals(designBeside(pool, current), current));
+  const compared = comparablePools(rivals, evidence.isOwn);
+  const judged = judgedDesigns(compared, evidence);
   // Stored runs arrive before the first prediction, which can overturn their verdict.
-  const measured = isPending && recommended === null ? null : bestMeasured(judged);
-  const preferredIds = [recommended, current].map((settings) => poolAt(settings, compared)?.id);
+  const isEarly = isPending && recommended === null;
+  // A verdict that leaves out the current switches would pass for one on them.
+  const coversCurrent = judged.some(({ settings }) => sameCurve(settings, current));
+  const measured = isEarly || !coversCurrent ? null : bestMeasured(judged);
+  const preferredIds = [recommended, current].map((settings) => poolOf(settings, compared)?.id);
   const chosen = measured === null ? undefined : chosenRange(measured, preferredIds);
   const predictedP50Ms = chosen?.id === preferredIds[0] ? evidence.recommendedP50Ms : null;
   const confirmed =
     measured && chosen && predictedP50Ms !== null
       ? confirmedAgainst(measured, chosen, predictedP50Ms)
       : undefined;
-  const known = { compared, judged, measured, chosen, isConfirmed: confirmed !== undefined };
+  const known = { rivals, compared, judged, measured, chosen, isConfirmed: confirmed !== undefined };
   const overruling = overrulingRange(evidence, known);
-  const step = stepOf(evidence, known, overruling !== undefined);
+  const predictedStep = stepByPrediction(evidence, known, overruling !== undefined);
+  const step = predictedStep ?? stepByMeasurement(evidence, known);
 
-  const isPredicted = step === 'decideTarget' || (step === 'compare' && !isPending);
+  const isPredicted = predictedStep === 'decideTarget' || (predictedStep === 'compare' && !isPending);
   const verdict = isPredicted || measured === null || chosen === undefined ? null : { ...measured, chosen };
-  const best = verdict?.chosen ?? overruling;
-  const advised = best === undefined ? recommended : withTimeouts(current, best.timeouts);
-  const withoutTraits = verdict && chosenWithoutTraits(judged, preferredIds);
-  return { step, compared, verdict, confirmedAgainst: confirmed, overruling, advised, withoutTraits };
+  const advised = (verdict?.chosen ?? overruling)?.settings ?? recommended;
+  const ownPool = poolOf(advised, compared);
+  const own = judged.find(({ id }) => id === ownPool?.id);
+  const others = pools.filter(
+    (pool) => ownPool && !rivals.includes(pool) && wayOf(pool) === wayOf(ownPool) && !isDoubted(pool),
+  );
+  const namedIds = verdict === null ? [own?.id] : [...preferredIds, ...verdict.best.map(({ id }) => id)];
+  const doubted = compared.find((pool) => namedIds.includes(pool.id) && isDoubted(pool));
+  const onCurve = judged.filter(({ settings }) => sameCurve(settings, advised ?? current));
+  return {
+    step,
+    compared,
+    verdict,
+    confirmedAgainst: doubted === undefined ? confirmed : undefined,
+    overruling,
+    advised,
+    hardware: own === undefined ? null : { own, others: judgedDesigns(others, evidence) },
+    doubted,
+    withoutTraits: verdict && chosenWithoutTraits(onCurve, preferredIds),
+  };
 }
 
 interface Known {
+  /** The pools on the current hardware, of any method. */
+  readonly rivals: readonly Pool[];
   readonly compared: readonly Pool[];
-  readonly judged: readonly JudgedRange[];
-  readonly measured: RangesVerdict | null;
-  readonly chosen: JudgedRange | undefined;
+  readonly judged: readonly JudgedDesign[];
+  readonly measured: RangesVerdict<JudgedDesign> | null;
+  readonly chosen: JudgedDesign | undefined;
   readonly isConfirmed: boolean;
 }
 
 /** Returns the pools with their figures, or none until the stability of all is known. */
-function judgedRanges(pools: readonly Pool[], { stabilityOf, forecastOf, target }: Evidence): JudgedRange[] {
+function judgedDesigns(pools: readonly Pool[], evidence: Evidence): JudgedDesign[] {
+  const { current, stabilityOf, forecastOf, target } = evidence;
   const known = pools.flatMap((pool) => {
-    const stability = stabilityOf(settingsOf(pool.experiment));
+    const settings = designBeside(pool, current);
+    const stability = stabilityOf(settings);
+    if (stability === undefined) return [];
     const predictedP99Ms = forecastOf(pool)?.usual?.p99DowntimeMs;
-    return stability === undefined ? [] : judgedRange(pool, { ...stability, predictedP99Ms }, target);
+    return {
+      ...judgedRange(pool, { ...stability, predictedP99Ms }, target),
+      settings,
+      experiment: pool.experiment,
+    };
   });
   return known.length === pools.length ? known : [];
 }
 
-/** Whether a range has enough trials to be judged. */
-function isMeasured(settings: ClusterSettings, { compared, measured }: Known, among = compared): boolean {
+const hasP99 = ({ summary }: Pool): boolean => summary.downtimeMs.p99 !== null;
+
+/** Whether a design has enough trials to be judged. */
+function isMeasured(design: ClusterSettings, { compared, measured }: Known, among = compared): boolean {
   return among.some(
-    ({ id, experiment, summary }) =>
-      sameTimeouts(experiment.cluster, settings) &&
-      (summary.downtimeMs.p99 !== null || standingIn(measured, id) === 'loses'),
+    (pool) => hasDesign(pool, design) && (hasP99(pool) || standingIn(measured, pool.id) === 'loses'),
   );
 }
 
-function overrulingRange({ recommendation, target }: Evidence, known: Known): JudgedRange | undefined {
+function isCurrentMeasured({ current }: Evidence, known: Known): boolean {
+  // Measure could not add the current design to a verdict on trials of another method, so any method counts then.
+  return isMeasured(current, known, known.measured === null ? known.compared : known.rivals);
+}
+
+function overrulingRange(
+  { current, recommendation, target }: Evidence,
+  known: Known,
+): JudgedDesign | undefined {
   if (recommendation === null || isMeasured(recommendation.settings, known)) return undefined;
   const predicted = predictedRange(recommendation, target);
-  return judgeRanges(known.judged).best.find((range) =>
+  return judgeRanges(known.judged.filter(({ settings }) => sameCurve(settings, current))).best.find((range) =>
     judgeRanges([predicted, range]).losers.some((loser) => loser.range === predicted),
   );
 }
 
 /** Whether the recommended range is predicted to meet a target that no measurement has decided yet. */
-function isTargetOpen({ recommendation, target }: Evidence, { judged, compared }: Known): boolean {
+function isTargetOpen({ current, recommendation, target }: Evidence, { judged, compared }: Known): boolean {
   if (target === null || recommendation === null || recommendation.outlook.splitVotes > target) return false;
-  if (judged.some(({ lacksTarget, risk }) => !lacksTarget && risk === null)) return false;
-  const counts = poolAt(recommendation.settings, compared)?.summary.splitVoteRate;
+  const onCurve = judged.filter(({ settings }) =>
+    [current, recommendation.settings].some((one) => sameCurve(settings, one)),
+  );
+  if (onCurve.some(({ lacksTarget, risk }) => !lacksTarget && risk === null)) return false;
+  const counts = poolOf(recommendation.settings, compared)?.summary.splitVoteRate;
   return counts === undefined || verdictOn(counts, target) === 'undecided';
 }
 
-function stepOf(evidence: Evidence, known: Known, isOverruled: boolean): Step {
+/**
+ * Whether an offered change is still to be measured. Once the current design has been weighed against other switches,
+ * the offers that follow from it are a new question, and do not displace the export.
+ */
+function isOfferOpen({ current, kind, offered, pools }: Evidence, { compared }: Known): boolean {
+  const isOnCurveOf = (design: ClusterSettings) => (pool: Pool) =>
+    hasP99(pool) && sameCurve(designBeside(pool, design), design);
+  const isWeighed =
+    compared.some(isOnCurveOf(current)) && !compared.filter(hasP99).every(isOnCurveOf(current));
+  return kind === 'leader-crash' && !isWeighed && offered.some((design) => !pools.some(isOnCurveOf(design)));
+}
+
+/** Returns the step that the recommendation calls for, or null if the measurements decide. */
+function stepByPrediction(evidence: Evidence, known: Known, isOverruled: boolean): Step | null {
   const { current, kind, recommendation, isPending } = evidence;
-  const { compared, measured, chosen, isConfirmed } = known;
   if (!KIND_TRAITS[kind].elects) return 'measure';
-  if (evidence.isLeaderless === true && !sameTimeouts(recommendation?.settings ?? current, current))
-    return 'use';
-  // Measure could not add the current range to a verdict on trials of another method, so any method counts then.
-  const isCurrentMeasured = isMeasured(current, known, measured === null ? compared : evidence.pools);
-  if (kind === 'leader-crash') {
-    if (isTargetOpen(evidence, known)) return 'decideTarget';
-    if (isPending && !(isCurrentMeasured && measured !== null)) return 'compare';
-    const rival = recommendation?.settings ?? current;
-    if (!sameTimeouts(rival, current) && !isMeasured(rival, known) && !isOverruled) return 'compare';
-  }
-  if (!isCurrentMeasured) return 'measure';
-  const id = poolAt(current, compared)?.id ?? '';
-  if (standingIn(measured, id) === 'tied' && !isTradeOff(measured) && !isConfirmed)
+  const rival = recommendation?.settings ?? current;
+  const isOther = !sameDesign(rival, current);
+  if (evidence.isLeaderless === true && isOther) return 'use';
+  if (kind !== 'leader-crash') return null;
+  if (isTargetOpen(evidence, known)) return 'decideTarget';
+  if (isPending && !(isCurrentMeasured(evidence, known) && known.measured !== null)) return 'compare';
+  return isOther && !isMeasured(rival, known) && !isOverruled ? 'compare' : null;
+}
+
+function stepByMeasurement(evidence: Evidence, known: Known): Step {
+  const { current, kind } = evidence;
+  const { compared, measured, chosen, isConfirmed } = known;
+  const mayCompare = isOfferOpen(evidence, known) && evidence.isLeaderless !== true;
+  if (!isCurrentMeasured(evidence, known)) return mayCompare ? 'compare' : 'measure';
+  const id = poolOf(current, compared)?.id ?? '';
+  const isTied = standingIn(measured, id) === 'tied';
+  if (isTied && tiedWith(evidence, measured).length > 0 && !isTradeOff(measured) && !isConfirmed)
     return kind === 'leader-crash' ? 'measureMore' : 'measure';
-  return chosen === undefined || chosen.id === id ? 'export' : 'use';
+  if (chosen !== undefined && chosen.id !== id) return 'use';
+  return mayCompare ? 'compare' : 'export';
+}
+
+/**
+ * Returns the tied designs that more trials may tell from the current one: other ranges, and offered changes. A switch
+ * that is not offered is predicted to make no clear difference.
+ */
+export function tiedWith(
+  { current, recommended, offered }: Evidence,
+  verdict: RangesVerdict<JudgedDesign> | null,
+): ClusterSettings[] {
+  return (verdict?.best ?? [])
+    .map(({ settings }) => settings)
+    .filter(
+      (design) =>
+        !sameDesign(design, current) &&
+        [current, recommended ?? current, ...offered].some((one) => sameCurve(design, one)),
+    );
 }

@@ -1,20 +1,22 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { experimentOf } from '../../../shared/pools/setup';
+import { experimentOf, sameSetup } from '../../../shared/pools/setup';
 import { continuedLimitMs, timeLimitMs } from '../../../shared/results/timeLimits';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, requestOf } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
-import { useAnswerStore } from './answerStore';
+import { useToastStore } from '../view/toastStore';
+import { SETTINGS_CHANGED, useAnswerStore } from './answerStore';
 import { useForecastStore } from './forecastStore';
-import { comparisonOf, offerOf } from './offer';
+import { useImprovementStore } from './improvementStore';
+import { comparisonOf, offerOf, rivalsOf } from './offer';
 import { usePredictionStore } from './predictionStore';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
 import { judge, type Evidence } from './verdict';
 
-/** Store for the Live screen's one verdict on which timeout range to use, and its main action. Faults play no part. */
+/** Store for the Live screen's one verdict on which design to use, and its main action. Faults play no part. */
 export const useVerdictStore = defineStore('verdict', () => {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
@@ -24,6 +26,7 @@ export const useVerdictStore = defineStore('verdict', () => {
   const forecasts = useForecastStore();
   const subject = useSubjectStore();
   const answers = useAnswerStore();
+  const improvements = useImprovementStore();
 
   const evidence = computed((): Evidence => ({
     current: tuning.healthy.settings,
@@ -34,6 +37,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     isLeaderless: prediction.whyNoLeader !== null,
     recommended: recommendation.recent?.settings ?? null,
     recommendedP50Ms: recommendation.recent?.outlook.p50DowntimeMs ?? null,
+    offered: improvements.offers.map(({ settings }) => settings),
     pools: ranges.pools.filter((pool) => !ranges.isRunning(pool)),
     isOwn: subject.isOwn,
     stabilityOf: ranges.stabilityOf,
@@ -70,24 +74,34 @@ export const useVerdictStore = defineStore('verdict', () => {
   const limitMs = computed(() => {
     const taken = offer.value;
     if (taken.kind === 'measure') return requestOf(options.value, tuning.healthy).timeLimitMs;
-    if (!('rival' in taken) || taken.rival === null) return undefined;
-    const experiments = [tuning.settings, taken.rival].map((settings) =>
+    if (!('rivals' in taken) || taken.rivals.length === 0) return undefined;
+    const experiments = [tuning.settings, ...taken.rivals].map((settings) =>
       experimentOf({ ...tuning.healthy, settings }),
     );
     const usualMs = timeLimitMs(options.value.fast, experiments);
     return taken.kind === 'compare' ? continuedLimitMs(usualMs) : usualMs;
   });
 
+  /** Compares the current design with its rivals. The offered changes arrive after the button, and are awaited. */
+  async function compare(): Promise<void> {
+    const asked = tuning.healthy;
+    if (!improvements.isComplete) await improvements.obtain();
+    const rivals = rivalsOf(evidence.value);
+    if (!sameSetup(asked, tuning.healthy)) useToastStore().problem(SETTINGS_CHANGED);
+    else if (rivals.length > 0)
+      await tuning.measure({ ...comparisonOf(evidence.value, rivals, options.value), mayContinue: true });
+  }
+
   async function takeOffer(): Promise<void> {
     const taken = offer.value;
-    if (taken.kind === 'use')
-      await (taken.id === null ? tuning.commit(taken.settings) : ranges.select(taken.id));
+    if (taken.kind === 'use') await ranges.select(taken.settings, taken.id);
     else if (taken.kind === 'measure') await answers.measureHealthy();
     else if (taken.kind === 'settle') await answers.applyAndSettle(taken.settings);
-    else if (taken.rival !== null)
+    else if (taken.kind === 'compare') await compare();
+    else
       await tuning.measure({
-        ...comparisonOf(evidence.value, taken.rival, options.value),
-        mayContinue: taken.kind === 'compare',
+        ...comparisonOf(evidence.value, taken.rivals, options.value),
+        mayContinue: false,
       });
   }
 

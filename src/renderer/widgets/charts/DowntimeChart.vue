@@ -5,7 +5,8 @@ import { ecdf, shareAt } from '../../../shared/basics/histogram';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { downtimeFigure } from '../../../shared/figures/downtimeFigure';
-import { downtimeShares, type DowntimeShares } from '../../../shared/figures/downtimeShares';
+import { downtimeShares, measuredName, type DowntimeShares } from '../../../shared/figures/downtimeShares';
+import type { Chart, Layer } from '../../../shared/figures/plot';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { NO_SPREAD } from '../../../shared/results/spread';
 import type { RunAgreement } from '../../../shared/predict/agreement';
@@ -52,6 +53,19 @@ const figure = computed(() => {
     : downtimeShares({ ...own, ...overlay });
 });
 const chart = computed(() => figure.value.chart);
+const enlarged = ref(false);
+const rivals = computed(() => props.overlay?.rivals ?? []);
+/** The chart as its legend shows it. Beside the table, whose colours name them, several rivals share one entry. */
+const key = computed((): Chart => {
+  const names = rivals.value.map(measuredName);
+  if (names.length < 2 || enlarged.value) return chart.value;
+  const layers = chart.value.layers.flatMap((layer): Layer | [] => {
+    if (layer.name === names[0])
+      return { ...layer, name: `${plural(names.length, 'other row')} of the table`, colour: 'grey' };
+    return names.includes(layer.name ?? '') ? [] : layer;
+  });
+  return { ...chart.value, layers };
+});
 const hoverMs = ref<number | null>(null);
 
 /** Placeholder text for a chart without data, or '' if there is data to draw. */
@@ -81,12 +95,13 @@ const verdict = computed(() => {
 const reading = computed(() => {
   const at = hoverMs.value;
   if (at === null) return null;
-  const rival = props.overlay?.rival;
   const predictedName = props.overlay && !hasTrials.value ? `${props.overlay.name} predicted` : 'predicted';
   const words = [
     [props.overlay?.name ?? name.value, shareAt(spread.value.steps, at)],
-    ...(rival && hasTrials.value ? [] : [[predictedName, shareAt(predicted.value, at)] as const]),
-    ...(rival ? [[rival.name, shareAt(rival.spread.steps, at)] as const] : []),
+    ...(rivals.value.length > 0 && hasTrials.value
+      ? []
+      : [[predictedName, shareAt(predicted.value, at)] as const]),
+    ...rivals.value.map((rival) => [rival.name, shareAt(rival.spread.steps, at)] as const),
   ] as const;
   const known = words.flatMap(([name, share]) => (share === null ? [] : `${name} ${percent(share)}`));
   return `≤ ${duration(at)}: ${known.join(', ')}`;
@@ -114,6 +129,7 @@ function openTrials(atMs: number): void {
 
 <template>
   <ChartCard
+    v-model:enlarged="enlarged"
     :chart="chart"
     :label="
       current === null
@@ -121,7 +137,7 @@ function openTrials(atMs: number): void {
         : `Downtime after ${plural(current.done, ...KIND_WORDS[current.experiment.kind].trial)}: median ${duration(quantiles?.p50 ?? null)}, 99th percentile ${duration(quantiles?.p99 ?? null)}.`
     "
     :empty="nothing"
-    :empty-at="predictedMs.length > 0 || overlay?.rival ? 'top' : 'middle'"
+    :empty-at="predictedMs.length > 0 || rivals.length > 0 ? 'top' : 'middle'"
     file-name="downtime"
   >
     <template #reading>
@@ -138,7 +154,7 @@ function openTrials(atMs: number): void {
       </UiTip>
     </template>
     <template #key>
-      <PlotKey v-slot="{ entry }" :plot="chart">
+      <PlotKey v-slot="{ entry }" :plot="key">
         <button
           v-for="run in overlay?.pinned.filter((one) => one.label === entry)"
           :key="run.runId"

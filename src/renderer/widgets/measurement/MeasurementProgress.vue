@@ -6,7 +6,7 @@ import { duration, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import ProgressLine from '../ui/ProgressLine.vue';
 
-/** One progress bar for the running measurement, whether it has one run or two. */
+/** One progress bar for the running measurement, whether it has one run or several. */
 const measurement = useMeasurementStore();
 
 const IN_SECONDS_MS = 120_000;

@@ -98,6 +98,7 @@ const violation = computed(() =>
 const remarks = computed((): Remark[] => {
   const all = answerWarnings(
     measurement.running ? null : subject.result,
+    prediction.shown,
     prediction.whyNoLeader === null ? prediction.spurious : null,
     Boolean(tuning.settings.stalls),
   );

@@ -6,9 +6,9 @@ import { useActions } from '../../actions/useActions';
 import { duration } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useExportStore } from '../../state/subject/exportStore';
-import { useImprovementStore } from '../../state/subject/improvementStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
+import { ROWS_IN_VIEW } from '../../state/subject/tableRows';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -24,7 +24,7 @@ import { useHeldHeight } from './useHeldHeight';
 import { useVerdictWords } from './useVerdictWords';
 import WhoWins from './WhoWins.vue';
 
-/** The verdict on which timeout range to use, the one main action, and the table and curves behind the verdict. */
+/** The verdict on which design to use, the one main action, and the table and curves behind the verdict. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const ranges = useRangesStore();
@@ -33,13 +33,9 @@ const table = useTableStore();
 const subject = useSubjectStore();
 const exports = useExportStore();
 const actions = useActions();
-const improvements = useImprovementStore();
-const { verdict, improvement, withoutTraits, warning, note } = useVerdictWords();
+const { verdict, namesOffers, withoutTraits, warning, note } = useVerdictWords();
 const enlarged = ref(false);
-const heldHeight = useHeldHeight(
-  useTemplateRef('words'),
-  () => improvement.value !== null && !enlarged.value,
-);
+const heldHeight = useHeldHeight(useTemplateRef('words'), () => namesOffers.value && !enlarged.value);
 
 const main = computed((): LabAction => {
   const { step } = verdicts.judgement;
@@ -49,11 +45,19 @@ const main = computed((): LabAction => {
   return exports.hasComparison || tuning.faults !== null ? actions.exportRanges : actions.export;
 });
 const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
+const heading = computed(() =>
+  table.rows.every(({ settings }) => hasNodeTimeouts(settings)) ? 'other nodes' : 'range',
+);
 const limit = computed(() =>
   verdicts.limitMs === undefined || verdicts.offer.kind === 'more' || main.value.blocked() !== null
     ? ''
     : `takes up to ${duration(verdicts.limitMs, 'coarse')}`,
 );
+
+async function select(id: string): Promise<void> {
+  const row = table.rows.find((one) => one.id === id);
+  if (row !== undefined) await ranges.select(row.settings, id);
+}
 
 function ignoreSecondClick(event: MouseEvent): void {
   if (!isFirstClick(event)) event.stopPropagation();
@@ -78,14 +82,7 @@ function ignoreSecondClick(event: MouseEvent): void {
           }}</span>
         </h2>
         {{ ' ' }}<strong v-if="tuning.faults !== null && !measurement.running">Without faults: </strong
-        ><span v-if="improvement !== null" class="improvement" @click.capture="ignoreSecondClick"
-          ><button type="button" class="link" @click="improvements.apply()">{{ improvement.action }}</button>
-          {{ improvement.effect }} (predicted).</span
-        ><template v-else
-          ><span v-for="(part, i) in partsOf(verdict.why)" :key="i" :class="{ range: i % 2 }">{{
-            part
-          }}</span></template
-        >
+        ><span v-for="(part, i) in partsOf(verdict.why)" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
         <TraitOffer
           v-if="withoutTraits !== null"
           :enough="withoutTraits"
@@ -93,14 +90,21 @@ function ignoreSecondClick(event: MouseEvent): void {
         />
       </div>
     </header>
-    <div class="rows" tabindex="0" role="group" aria-label="Ranges">
+    <div
+      class="rows"
+      tabindex="0"
+      role="group"
+      aria-label="Ranges"
+      :style="{ '--rows': ROWS_IN_VIEW }"
+      @click.capture="ignoreSecondClick"
+    >
       <RangeTable
         class="selectable"
         :rows="table.rows"
-        :heading="hasOwnRanges ? 'other nodes' : 'range'"
+        :heading="heading"
         :proviso="tuning.faults === null ? '' : 'without faults'"
         :selected-id="subject.result?.id"
-        @select="ranges.select"
+        @select="select"
       />
     </div>
     <p v-if="warning" class="note small warning-text selectable">{{ warning }}</p>
@@ -129,7 +133,7 @@ header {
 
 /* The usual verdicts fit the least height, so that the table keeps its place. */
 .verdict {
-  min-height: calc(3lh + 32px);
+  min-height: calc(3lh + 24px);
   line-height: 1.34;
 }
 
@@ -182,10 +186,22 @@ header > :deep(.enlarge) {
   display: none;
 }
 
+/* The table keeps its size, so that a new row moves nothing. */
 .rows {
+  --row-height: 1.54em;
+  --height: calc(var(--rows) * var(--row-height) + 2.2em);
+
   flex: none;
-  overflow: auto hidden;
+  height: var(--height);
+  overflow: auto;
   container: ranges / inline-size;
+  scrollbar-width: thin;
+}
+
+.enlarged .rows {
+  height: auto;
+  min-height: var(--height);
+  max-height: 45%;
 }
 
 .note {
@@ -211,7 +227,7 @@ header > :deep(.enlarge) {
 /* This height leaves the curves 120 px between their axes. */
 @media (height >= 760px) {
   .comparison > .curve {
-    flex-basis: 202px;
+    flex-basis: 180px;
   }
 }
 

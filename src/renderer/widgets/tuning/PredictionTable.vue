@@ -37,7 +37,7 @@ const blocks = computed(() => {
     prediction.spurious,
     Boolean(tuning.settings.stalls),
   );
-  const pauseMs = ranges.stabilityOf(tuning.settings)?.survivesPauseMs;
+  const pauseMs = ranges.stabilityOf(tuning.healthy.settings)?.survivesPauseMs;
   return [
     numbers([heading.value, 'predicted', 'measured'], rows),
     facts([

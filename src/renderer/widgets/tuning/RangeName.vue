@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Check, LoaderCircle, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { RangeRow } from '../../../shared/pools/rangeRows';
+import { rowName, type RangeRow } from '../../../shared/pools/rangeRows';
 import { colourStyle } from '../ui/colours';
 import { riskInWords, riskOf } from './rangeCells';
 
@@ -13,11 +13,12 @@ const props = defineProps<{
   /** Whether the rows differ in their heartbeat. */
   withHeartbeat: boolean;
   selected: boolean;
-  /** Whether the row is a range, not a run. A measured range has a button, whose click the row handles. */
+  /** Whether the row is a range, not a run. A range has a button, whose click the row handles. */
   isRange: boolean;
 }>();
 
-const isButton = computed(() => props.isRange && props.row.measured !== null);
+const differences = computed(() => props.row.differences?.map((phrase) => `, ${phrase}`).join('') ?? '');
+const runs = computed(() => (props.isRange ? (props.row.measured?.parts.length ?? 0) : 0));
 const detail = computed(() => props.row.way ?? props.row.detail);
 
 /** The most important tag comes first. Its icon stands in for the words if none of them fits. */
@@ -29,6 +30,7 @@ const tags = computed(() => {
     row.isRunning === true && { name: 'measuring', icon: LoaderCircle },
     hasMerit && { name: merit, look: 'merit', icon: Check },
     risk !== null && { name: risk, look: 'risk', icon: TriangleAlert, about: riskInWords(row) },
+    row.offer !== undefined && row.measured === null && { name: 'offered', about: row.offer },
     row.isCurrent === true && row.isRunning !== true && { name: 'current' },
   ].filter((tag) => tag !== false);
 });
@@ -39,9 +41,18 @@ const tags = computed(() => {
     <div class="line">
       <span v-if="row.colour" class="swatch" :style="{ background: colourStyle(row.colour) }"></span>
       <component
-        :is="isButton ? 'button' : 'span'"
+        :is="isRange ? 'button' : 'span'"
         class="name"
-        v-bind="isButton ? { type: 'button', 'aria-pressed': selected } : {}"
+        v-bind="
+          isRange
+            ? {
+                type: 'button',
+                'aria-pressed': selected,
+                'aria-label': differences ? rowName(row) : undefined,
+                'aria-description': row.offer,
+              }
+            : {}
+        "
         >{{ isRange ? row.label.replace(/ ms$/, '') : row.label
         }}<span v-if="isRange" class="unseen"> ms</span></component
       >
@@ -49,6 +60,10 @@ const tags = computed(() => {
         ><span class="unseen">, heartbeat </span>{{ row.settings?.heartbeatMs
         }}<span class="unseen"> ms</span></span
       >
+      <span v-if="differences" class="truncate" :title="rowName(row)">{{ differences }}</span>
+      <small v-if="runs > 1" class="runs" title="The row pools this many runs with the same settings.">{{
+        ` ${runs} runs`
+      }}</small>
       <span class="tags" :title="tags.map(({ name, about }) => about ?? name).join(' · ')">
         <component
           :is="tags[0].icon"
@@ -81,7 +96,9 @@ const tags = computed(() => {
   forced-color-adjust: none;
 }
 
+/* A long label gives way, instead of widening the table. */
 .range .line {
+  contain: inline-size;
   white-space: nowrap;
 }
 
@@ -96,6 +113,10 @@ button[aria-pressed='true'] {
 
 small {
   color: var(--text-soft);
+}
+
+.runs {
+  padding-left: 4px;
 }
 
 .tags small {

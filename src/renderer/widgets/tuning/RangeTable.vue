@@ -11,7 +11,7 @@ import { PAUSE_ABOUT } from './predictionRows';
 import { badDayOf, bounds, inMs } from './rangeCells';
 import RangeName from './RangeName.vue';
 
-/** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
+/** Table with a row per design or compared run. With `onSelect`, each row is a button. */
 const props = defineProps<{
   rows: readonly RangeRow[];
   heading: string;
@@ -21,7 +21,7 @@ const props = defineProps<{
   onSelect?: (id: string) => unknown;
 }>();
 
-/** Whether the rows are timeout ranges, which also show their bad day. */
+/** Whether the rows are designs, which also show their bad day. */
 const areRanges = computed(() => props.onSelect !== undefined);
 const hasVerdict = computed(() => props.rows.some(({ standing }) => standing !== undefined));
 const hasPauses = computed(
@@ -29,6 +29,7 @@ const hasPauses = computed(
     areRanges.value &&
     new Set(props.rows.flatMap(({ stability }) => stability?.survivesPauseMs ?? [])).size > 1,
 );
+const hasDesigns = computed(() => props.rows.some(({ differences = [] }) => differences.length > 0));
 const hasHeartbeats = computed(
   () => new Set(props.rows.map(({ settings }) => settings?.heartbeatMs)).size > 1,
 );
@@ -76,7 +77,7 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 <template>
   <table
     class="ranges"
-    :class="{ steady: areRanges, 'with-pauses': hasPauses }"
+    :class="{ steady: areRanges, crowded: hasPauses || hasDesigns }"
     aria-label="Split votes and downtime"
   >
     <thead>
@@ -102,7 +103,8 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
         v-for="row in rows"
         :key="row.id"
         :class="{ current: row.isCurrent, predicted: !row.measured }"
-        @click="row.measured && onSelect?.(row.id)"
+        :title="row.measured ? undefined : row.offer"
+        @click="onSelect?.(row.id)"
       >
         <RangeName
           class="first"
@@ -169,6 +171,14 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 /* Columns that do not depend on their figures stay in place while trials arrive. */
 .steady thead .rate {
   width: 10.4em;
+}
+
+.steady tbody tr {
+  height: var(--row-height);
+}
+
+.steady :is(th, td) {
+  padding-block: 0;
 }
 
 .steady thead th {
@@ -296,12 +306,12 @@ tr:has(button):not(.current):hover {
 }
 
 @container ranges (width < 620px) {
-  .with-pauses .bounds {
+  .crowded .bounds {
     display: none;
   }
 
-  .with-pauses thead .rate {
-    width: 4.5em;
+  .crowded thead .rate {
+    width: 5.6em;
   }
 }
 

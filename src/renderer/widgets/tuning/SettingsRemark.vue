@@ -7,36 +7,19 @@ import { plural } from '../../basics/format';
 import { useImprovementStore } from '../../state/subject/improvementStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import RemarkLine from './RemarkLine.vue';
-import { useVerdictWords } from './useVerdictWords';
 
 /** This component offers a required restart, or else shows the remarks on the settings. */
 const enlarged = defineModel<boolean>('enlarged', { required: true });
 const tuning = useTuningStore();
 const improvements = useImprovementStore();
-const { improvement: inVerdict } = useVerdictWords();
 
 const DURABILITIES = { fsync: 'fsync', os: 'OS writes', memory: 'no disk' };
-
-const HELPS = {
-  'pre-vote': 'PreVote would help too.',
-  'no-blocking-writes': 'Removing blocking writes would help too.',
-  voter: 'More nodes would help too.',
-  disk: 'A faster disk would help too.',
-};
-
-/** The best improvement, while the verdict needs its own sentences for the range. */
-const improvement = computed((): Remark | null => {
-  const { best } = improvements;
-  if (best === null || inVerdict.value !== null) return null;
-  const text = `${best.full.action} ${best.full.effect} (predicted, compared with the recommended range).`;
-  return { level: 'note', brief: HELPS[best.improvement.change.kind], text };
-});
 
 const onSettings = computed(() => {
   const { splitCauses } = improvements;
   const cause = splitCauses && splitCauseRemark(tuning.settings, splitCauses, tuning.roundTripMs);
   const at = (level: Remark['level']) => tuning.remarks.filter((remark) => remark.level === level);
-  return [...at('warning'), improvement.value, ...at('note'), cause].filter((remark) => remark !== null);
+  return [...at('warning'), ...at('note'), cause].filter((remark) => remark !== null);
 });
 
 const remarks = computed((): readonly Remark[] =>

@@ -36,7 +36,7 @@ const advised = computed(() => {
   const words = range.minMs === minMs.value ? range.maxMs : `${range.minMs}–${range.maxMs}`;
   return {
     place: placeOf(range.maxMs),
-    colour: colourStyle(table.colourOf(range)),
+    colour: colourStyle(table.colourAt(range)),
     label: `recommended ${words}`,
   };
 });

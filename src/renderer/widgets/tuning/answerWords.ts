@@ -1,31 +1,18 @@
-import {
-  asSentence,
-  capitalised,
-  count,
-  duration,
-  inSeries,
-  plural,
-  predictedPerDay,
-} from '../../../shared/basics/format';
+import { asSentence, capitalised, inSeries, plural, predictedPerDay } from '../../../shared/basics/format';
 import type { Remark } from '../../../shared/cluster/remarks';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import { NO_FAULTS, predictedExperimentOf, type Setup } from '../../../shared/pools/setup';
 import { anyLossInWords, assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
 import { SETTINGS } from '../../../shared/settings/settings';
-import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
+import type { AddedDelay } from '../../../shared/predict/addedDelay';
 import { CAUSES, mainCauses } from '../../../shared/predict/causes';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
-import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/results/rangeRule';
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { hasHeadlineRate, tooFewInWords } from '../../../shared/results/headlineRate';
 import { unfinishedInWords, type RunSummary } from '../../../shared/results/runStatistics';
-import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
 import type { Pool } from '../../../shared/pools/pool';
+import { doubtsOn } from '../../state/subject/doubts';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
-
-/** Fraction of contaminated trials above which the split-vote rate may reflect the machine, not the settings. */
-const TOO_CONTAMINATED = 0.25;
-const FEWEST_TRIALS = 20;
 
 /** Share of the split-vote rate that this machine must add for the card to say so outside its details. */
 const NOTABLE_PART = 0.2;
@@ -107,41 +94,13 @@ function deposedInWords(spurious: ExpectedSpurious | null, areStallsStated: bool
 /** Returns warnings about conditions that make the displayed results misleading, each with a remedy. */
 export function answerWarnings(
   result: Pool | null,
+  predicted: Predicted,
   spurious: ExpectedSpurious | null,
   areStallsStated = false,
 ): Remark[] {
-  const narrow = result && narrowRangesWarning([result]);
-  return [
-    {
-      brief: 'Capped trials may hide splits.',
-      text: result && unknownOutcomesInWords(result.summary.splitVoteRate),
-    },
-    { brief: 'Too narrow to measure here.', text: narrow },
-    {
-      brief: 'Delays may have raised the rate.',
-      text: result !== null && narrow === null ? contamination(result) : null,
-    },
-    { brief: 'Healthy leaders may be deposed.', text: deposedInWords(spurious, areStallsStated) },
-  ].flatMap(({ brief, text }): Remark[] => (text === null ? [] : [{ level: 'warning', brief, text }]));
-}
-
-function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }: Pool): string | null {
-  // With a low rate, a few contaminated trials can hold all the split votes.
-  const raisesRate = clean < trials && cleanOnly.splitVoteRate.high < splitVoteRate.low;
-  if (trials < FEWEST_TRIALS || (trials - clean <= TOO_CONTAMINATED * trials && !raisesRate)) return null;
-  return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
-}
-
-export const CONFIRMED = 'Real nodes confirm the prediction.';
-
-/** Returns a sentence that states whether real nodes failed over as fast, and split as few votes, as predicted. */
-export function confirmationInWords({ summary }: Pool, predicted: Predicted): string {
-  const { p99Ms, splitVotes } = predicted;
-  const advice = 'Close other programs and measure again.';
-  if (p99Ms === null) return '';
-  if ((summary.downtimeIntervals?.p99.low ?? 0) > WORSE_P99 * p99Ms)
-    return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;
-  return FEWER_SPLITS * summary.splitVoteRate.low > Math.max(splitVotes.high, NEGLIGIBLE_SPLITS)
-    ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`
-    : CONFIRMED;
+  const warnings = result === null ? [] : doubtsOn(result, predicted);
+  const text = deposedInWords(spurious, areStallsStated);
+  return text === null
+    ? warnings
+    : [...warnings, { level: 'warning', brief: 'Healthy leaders may be deposed.', text }];
 }

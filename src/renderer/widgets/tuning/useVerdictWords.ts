@@ -1,23 +1,33 @@
 import { computed } from 'vue';
 import { NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
 import { withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
-import type { RangeRow } from '../../../shared/pools/rangeRows';
+import {
+  areRivals,
+  changeFrom,
+  differencesOf,
+  lostProtectionInWords,
+  sameDesign,
+} from '../../../shared/pools/design';
+import { hardwareInWords } from '../../../shared/pools/hardwareWords';
+import type { Pool } from '../../../shared/pools/pool';
+import { rowName, type RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
-import { sameTimeouts } from '../../../shared/pools/setup';
-import { timeoutsOf } from '../../../shared/predict/advice';
+import { changeInWords } from '../../../shared/predict/improvement';
+import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { instabilityInWords } from '../../../shared/predict/stability';
-import { inSeries, rangeInWords } from '../../basics/format';
+import { capitalised, inSeries, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
+import { doubtsOn } from '../../state/subject/doubts';
 import { useImprovementStore } from '../../state/subject/improvementStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTableStore } from '../../state/subject/tableStore';
+import { poolOf, type Judgement } from '../../state/subject/verdict';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
-import { CONFIRMED, confirmationInWords } from './answerWords';
 
 const TRIALS_FOR_P99 = 100;
 
@@ -35,23 +45,33 @@ export function useVerdictWords() {
   const improvements = useImprovementStore();
 
   function whileMeasuring(): VerdictWords {
-    const [own, rival] = measurement.compared ?? [];
-    if (own === undefined || rival === undefined)
+    const [own, ...others] = measurement.compared ?? [];
+    if (own === undefined)
       return {
         headline: `Measuring ${rangeInWords(tuning.settings)}`,
         why: tuning.faults === null ? '' : `With ${tuning.faults}. The table stays without faults.`,
       };
-    return {
-      headline: 'Comparing two ranges',
-      why: `If ${rangeInWords(rival)} is clearly better than ${rangeInWords(own)}, it will be applied.`,
-    };
+    const rivals = others.filter((design) => areRivals(design, own));
+    const names = inSeries(
+      rivals.map((design) => changeFrom(own, design)),
+      'or',
+    );
+    const sentences = [
+      rivals.length > 0 &&
+        `If ${names} is clearly ${rivals.length > 1 ? 'best' : 'better'}, it will be applied.`,
+      rivals.length < others.length && 'The hardware will stay as it is.',
+    ];
+    return { headline: `Comparing ${others.length + 1} designs`, why: sentences.filter(Boolean).join(' ') };
   }
 
-  /** Says whether real nodes agree with the prediction, or '' until the current range is measured. */
-  const confirmation = (): string =>
-    verdicts.judgement.step === 'export' && subject.healthy
-      ? confirmationInWords(subject.healthy, prediction.healthy)
-      : '';
+  /** Says that real nodes confirm the prediction, or else why not; '' until the current design is measured. */
+  function confirmation(): string {
+    const pool = subject.healthy;
+    const isSettled = ['export', 'compare'].includes(verdicts.judgement.step);
+    if (!isSettled || pool === null || pool.summary.downtimeMs.p99 === null) return '';
+    const [doubt] = doubtsOn(pool, prediction.healthy);
+    return doubt?.text ?? (prediction.healthy.p99Ms === null ? '' : 'Real nodes confirm the prediction.');
+  }
 
   /** Says whose minimum timeout delays the failover, and how to correct that; '' if nobody's does. */
   const withheld = computed(() => {
@@ -62,7 +82,7 @@ export function useVerdictWords() {
   });
 
   function onOwnRanges(): VerdictWords {
-    const stability = ranges.stabilityOf(tuning.settings);
+    const stability = ranges.stabilityOf(tuning.healthy.settings);
     if (stability?.risk === 'unstable')
       return {
         headline: 'Unstable ranges per node',
@@ -74,7 +94,8 @@ export function useVerdictWords() {
     };
   }
 
-  function byPrediction(): VerdictWords {
+  /** @param isBrief whether another sentence follows, for which the usual ones after "Keep" make room */
+  function byPrediction(isBrief: boolean): VerdictWords {
     const { current, whyNone } = recommendation;
     const { overruling } = verdicts.judgement;
     if (whyNone === NO_RECOMMENDATION) return onOwnRanges();
@@ -89,33 +110,77 @@ export function useVerdictWords() {
         why: `It measured better than the prediction for ${rangeInWords(current.settings)}.`,
       };
     const { headline, why } = current.verdict;
-    return {
-      headline,
-      why: `${(answers.other === null && confirmation()) || why} ${current.proviso}`.trim(),
-    };
+    const confirmed = answers.other === null ? confirmation() : '';
+    if (!current.isPlainKeep || (!isBrief && openOffers.value === ''))
+      return { headline, why: `${confirmed || why} ${current.proviso}`.trim() };
+    const offers = isBrief ? '' : ` ${capitalised(openOffers.value)} would help.`;
+    return { headline, why: `${confirmed || 'No other range is clearly better.'}${offers}` };
+  }
+
+  /** @param isBrief whether to leave out the bad day, which the table shows */
+  function byMeasurement(measured: NonNullable<Judgement['verdict']>, isBrief: boolean): VerdictWords {
+    const { compared, confirmedAgainst } = verdicts.judgement;
+    const designs = [...measured.best, ...measured.losers.map(({ range }) => range)];
+    const differences = differencesOf(designs);
+    const badDayMsOf = ({ id }: JudgedRange) =>
+      table.rows.find((row) => row.id === id)?.forecast?.badDay?.p99DowntimeMs ?? undefined;
+    return verdictInWords(measured, {
+      chosen: measured.chosen,
+      currentId: poolOf(tuning.healthy.settings, compared)?.id,
+      recommendedId: poolOf(recommendation.recent?.settings ?? null, compared)?.id,
+      differencesOf: ({ id }) => differences[designs.findIndex((design) => design.id === id)] ?? [],
+      confirmedAgainst,
+      ...(!isBrief && { badDayMsOf }),
+    });
+  }
+
+  /** The offered changes that are not measured yet, each with its cost; '' if there is none. */
+  const openOffers = computed(() => {
+    const open = improvements.offers.filter((offer) =>
+      table.rows.some((row) => row.measured === null && sameDesign(row.settings, offer.settings)),
+    );
+    const { settings: own } = tuning.healthy;
+    return inSeries(
+      open.map(({ settings, change }) => `${changeFrom(own, settings)} (${changeInWords(change).price})`),
+    );
+  });
+
+  /** Returns the sentences that follow the verdict's own: on what it gives up, or else on other hardware. */
+  function onOtherDesigns(): string {
+    const { verdict: measured, hardware } = verdicts.judgement;
+    const lost =
+      measured === null ? '' : lostProtectionInWords(tuning.healthy.settings, measured.chosen.settings);
+    return lost || (hardware === null ? '' : hardwareInWords(hardware.own, hardware.others));
+  }
+
+  /** Says why a row is in doubt, in the words beside the large figure, and names the row unless it is the only one. */
+  function doubtInWords(pool: Pool): string {
+    const text = doubtsOn(pool)[0]?.text ?? '';
+    const measured = table.rows.filter((row) => row.measured !== null);
+    const row = measured.find(({ id }) => id === pool.id);
+    return row === undefined || measured.length === 1 ? text : `${rowName(row)}: ${text}`;
   }
 
   const verdict = computed((): VerdictWords => {
     if (measurement.running) return whileMeasuring();
-    const measured = verdicts.judgement.verdict;
     if (withheld.value !== '') return { headline: 'Use one minimum for all', why: withheld.value };
-    if (measured === null) return byPrediction();
-    const recommended = recommendation.recent && timeoutsOf(recommendation.recent.settings);
-    return verdictInWords(measured, {
-      chosen: measured.chosen,
-      current: timeoutsOf(tuning.settings),
-      recommended,
-      confirmedAgainst: verdicts.judgement.confirmedAgainst,
-      badDayMsOf: ({ id }) =>
-        table.rows.find((row) => row.id === id)?.forecast?.badDay?.p99DowntimeMs ?? undefined,
-    });
+    const { verdict: measured, doubted } = verdicts.judgement;
+    const further = onOtherDesigns();
+    const { headline, why } =
+      measured === null ? byPrediction(further !== '') : byMeasurement(measured, further !== '');
+    if (doubted === undefined) return { headline, why: `${why} ${further}`.trim() };
+    // Figures that are in doubt make no argument, so the doubt takes their place.
+    return {
+      headline: measured === null ? headline : `${headline}, but in doubt`,
+      why: doubtInWords(doubted),
+    };
   });
 
   /** The recommendation, if the verdict advises its range; the notes on another range would be a second verdict. */
   const advised = computed(() => {
     const { current } = recommendation;
     const isShown = current !== null && !measurement.running;
-    return isShown && sameTimeouts(current.settings, verdicts.judgement.advised ?? current.settings)
+    return isShown && sameDesign(current.settings, verdicts.judgement.advised ?? current.settings)
       ? current
       : null;
   });
@@ -124,21 +189,13 @@ export function useVerdictWords() {
   );
   const note = computed(() => advised.value?.reason ?? '');
 
-  /** The words of the best improvement, if they take the place of the usual sentences after "Keep"; otherwise null. */
-  const improvement = computed(() => {
-    const { current } = recommendation;
-    const isUsual =
-      current?.isPlainKeep === true &&
-      verdict.value.headline === current.verdict.headline &&
-      ['', CONFIRMED].includes(confirmation());
-    return isUsual ? (improvements.best?.brief ?? null) : null;
-  });
-
   const withoutTraits = computed(() =>
     measurement.running ? null : (verdicts.judgement.withoutTraits ?? advised.value?.withoutTraits ?? null),
   );
 
-  return { verdict, improvement, withoutTraits, warning, note };
+  const namesOffers = computed(() => recommendation.current?.isPlainKeep === true && openOffers.value !== '');
+
+  return { verdict, namesOffers, withoutTraits, warning, note };
 }
 
 /** Says that a finished measurement of the current or the advised range is too small for a verdict; '' if none is. */
@@ -151,7 +208,7 @@ function tooFewInWords(rows: readonly RangeRow[]): string {
       (measured?.summary.trials ?? Infinity) < TRIALS_FOR_P99,
   );
   // A range that was measured in two ways has two rows.
-  const names = [...new Set(short.map(({ label }) => label))];
+  const names = [...new Set(short.map(rowName))];
   return names.length === 0
     ? ''
     : `A verdict on ${inSeries(names)} needs ${TRIALS_FOR_P99} trials${names.length > 1 ? ' of each' : ''}.`;

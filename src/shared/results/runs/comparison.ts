@@ -19,7 +19,7 @@ export const comparisonRequestSchema = z
     /** The trials to compare. `clean` excludes trials with a late timer, write, message or fault. */
     trials: z.enum(['all', 'clean']),
     /** Groups of runs with equal settings. Each is pooled under its first run, which must be in `runIds`. */
-    pooled: z.array(z.array(runIdSchema).max(MOST_COMPARED)).max(MOST_COMPARED).optional(),
+    pooled: z.array(z.array(runIdSchema)).max(MOST_COMPARED).optional(),
   })
   .refine(({ runIds }) => new Set(runIds).size === runIds.length, { error: 'each run may appear only once' })
   .refine(({ runIds, baseline }) => runIds.includes(baseline), {
@@ -98,7 +98,7 @@ export interface RunDifference {
   readonly ksWords: string | null;
 }
 
-/** The verdict on runs that differ only in their timeouts. A run with too few trials is in neither list. */
+/** The verdict on runs that differ only in their design. A run with other hardware or too few trials is in neither list. */
 export interface BestRange {
   readonly headline: string;
   readonly why: string;
@@ -114,7 +114,7 @@ export interface Comparison {
   /** Phrases for the settings that all runs have in common. */
   readonly shared: readonly string[];
   readonly baseline: string;
-  /** Null unless the runs differ only in their timeouts, and have enough trials to be judged. */
+  /** Null unless the runs differ only in their design, and two on the baseline's hardware can be judged. */
   readonly ranges: BestRange | null;
   /** Whether any run differs significantly from the baseline. */
   readonly differs: boolean;

@@ -1,0 +1,120 @@
+import { inSeries, rangeInWords } from '../basics/format';
+import { groupBy } from '../basics/groupBy';
+import { DEFAULT_SETTINGS, timingOf, type ClusterSettings, type CommonSettings } from '../cluster/settings';
+import { withTraits } from '../cluster/traits';
+import { roundTripsInUse, sitesOf, tableOf, type Places } from '../delays/places';
+import { durabilityOf, withFast } from '../experiment/chargedWrites';
+import type { Experiment } from '../experiment/experiment';
+import { asExperimentFields, restated, statementOf } from '../experiment/liveSettings';
+import { timeoutsOf, withTimeouts } from '../predict/advice';
+import { METHOD_PATHS, nameResults } from '../results/naming';
+import { SETTINGS } from '../settings/settings';
+import { experimentOf, NO_FAULTS, setupKey, type Setup } from './setup';
+
+/**
+ * This file defines a design: the part of a cluster that a user can decide. Its software is the timeouts, the heartbeat,
+ * PreVote, CheckQuorum and the traits, and its hardware the nodes, their sites and their disks. The designs of one table
+ * share the rest, which is the system, the network and the load.
+ */
+
+const keyOf = (settings: ClusterSettings): string =>
+  setupKey({ settings, system: undefined, own: NO_FAULTS });
+
+/** Returns a key that is equal for equal settings, however their sites are listed. */
+export function designKey(settings: ClusterSettings): string {
+  const { places, nodes } = settings;
+  return keyOf(places ? { ...settings, places: { ...places, sites: sitesOf(places, nodes) } } : settings);
+}
+
+export function sameDesign(a: ClusterSettings, b: ClusterSettings): boolean {
+  return a === b || designKey(a) === designKey(b);
+}
+
+/** Whether two designs are equal except for their timeouts and heartbeat, and so share a tuning curve. */
+export function sameCurve(a: ClusterSettings, b: ClusterSettings): boolean {
+  return sameDesign(withTimeouts(a, timeoutsOf(b)), b);
+}
+
+/** Whether two designs differ only in their software. Ranges per node serve another goal, and must be equal too. */
+export function areRivals(a: ClusterSettings, b: ClusterSettings): boolean {
+  return sameDesign(withTraits({ ...a, ...timingOf(b) }, b), b);
+}
+
+/** Returns the design of an experiment, stated as `other` is wherever its trials would have run the same. */
+export function designBeside(
+  { experiment }: { readonly experiment: Experiment },
+  other: ClusterSettings,
+): ClusterSettings {
+  return statementOf(restated(experiment, other));
+}
+
+/** Whether a result measured this design. */
+export function hasDesign(result: { readonly experiment: Experiment }, design: ClusterSettings): boolean {
+  const { electionTimeoutMaxMs, nodes } = result.experiment.cluster;
+  const mayHave = electionTimeoutMaxMs === design.electionTimeoutMaxMs && nodes === design.nodes;
+  return mayHave && sameDesign(designBeside(result, design), design);
+}
+
+/** Returns the sites and the round trips between them, without the nodes in each. */
+function networkOf(places: Places): Places {
+  return { sites: [...new Set(places.sites)].sort(), roundTrips: tableOf(roundTripsInUse(places)) };
+}
+
+/** Returns a key that is equal for setups that differ only in their design, faults, stalls and write rate. */
+export function clusterKey({ settings, system }: Setup): string {
+  const cluster: CommonSettings = asExperimentFields(settings).cluster;
+  const { nodes, durability } = DEFAULT_SETTINGS;
+  const places = cluster.places && networkOf(cluster.places);
+  const shared = withTraits({ ...cluster, ...timingOf(DEFAULT_SETTINGS), nodes, durability, places }, {});
+  return setupKey({ settings: shared, system, own: NO_FAULTS });
+}
+
+/** A design with the experiment that measured it, if one has. */
+export interface Labelled {
+  readonly settings: ClusterSettings;
+  readonly experiment?: Experiment | undefined;
+}
+
+/** Returns for each design the phrases that tell it from the others, apart from its range and heartbeat. */
+export function differencesOf(designs: readonly Labelled[]): readonly (readonly string[])[] {
+  const system = designs.find(({ experiment }) => experiment)?.experiment?.system;
+  const tested = designs.map(({ settings, experiment }) => {
+    const assumesWrite = experiment === undefined || durabilityOf(experiment) !== 'fsync';
+    return { experiment: withFast(experimentOf({ settings, system, own: NO_FAULTS }), assumesWrite) };
+  });
+  // The sites make a long label, and usually follow from the number of nodes.
+  const doSitesFollow = [...groupBy(designs, ({ settings }) => settings.nodes)].every(
+    ([nodes, alike]) =>
+      new Set(alike.map(({ settings: { places } }) => places && sitesOf(places, nodes).join())).size === 1,
+  );
+  const { electionTimeout, heartbeat, places } = SETTINGS;
+  const omitted = [electionTimeout, heartbeat, ...(doSitesFollow ? [places] : [])].map(({ path }) => path);
+  return nameResults(tested, [...omitted, ...METHOD_PATHS]).labels;
+}
+
+/** Names a design in a sentence: "150–300 ms with PreVote". */
+export function designInWords(range: string, differences: readonly string[]): string {
+  if (differences.length === 0) return range;
+  const lacking = differences.flatMap((phrase) => /^no (.*)/.exec(phrase)?.[1] ?? []);
+  return lacking.length === differences.length
+    ? `${range} without ${inSeries(lacking, 'or')}`
+    : `${range} with ${inSeries(differences)}`;
+}
+
+/** Returns a sentence on the protection that a design gives up, which leader crashes cannot show; '' if it keeps all. */
+export function lostProtectionInWords(current: ClusterSettings, design: ClusterSettings): string {
+  const lost = [
+    current.preVote && !design.preVote && 'PreVote',
+    current.checkQuorum && !design.checkQuorum && 'CheckQuorum',
+  ];
+  const names = inSeries(lost.filter((name) => name !== false));
+  return names && `Crashes do not show the benefit of ${names} in a partition.`;
+}
+
+/** Names a design by the least that tells it from the current one: "150–500 ms", "heartbeat 50 ms" or "PreVote". */
+export function changeFrom(current: ClusterSettings, design: ClusterSettings): string {
+  const [, differences = []] = differencesOf([{ settings: current }, { settings: design }]);
+  if (differences.length > 0) return inSeries(differences);
+  const range = rangeInWords(design);
+  return range === rangeInWords(current) ? `heartbeat ${design.heartbeatMs} ms` : range;
+}
