@@ -52,10 +52,10 @@ export async function openComparison(
   { createRun, foldersOf, predictions }: ComparisonParts,
 ): Promise<OpenedComparison<Cluster>> {
   const contestants = await Promise.all(
-    ranges.map(async (range) => ({
-      ...range,
-      trials: await summaryBuilderOf(await foldersOf(range.earlier)),
-    })),
+    ranges.map(async (range) => {
+      const trials = await summaryBuilderOf(await foldersOf(range.earlier));
+      return { ...range, trials, earlierTrials: trials.counted.trials };
+    }),
   );
   const runs: (NewRun & { readonly range: (typeof contestants)[number] })[] = [];
   const discardRuns = async (error: unknown): Promise<never> => {
@@ -88,17 +88,13 @@ export async function openComparison(
         traces,
         experiment: range.experiment,
         until: { timeLimitMs: mayContinue === true ? continuedLimitMs(usualMs) : usualMs },
+        isDecided: (started: number) => contest?.hasEnough(range, range.earlierTrials + started) ?? true,
         onProgress: (progress: MeasurementProgress) => {
           contest?.add(range, progress.newTrials);
           onProgress(progress);
         },
       }));
-      const options = {
-        signal,
-        onCluster,
-        onEvent: alertOn(cluster),
-        isDecided: () => contest?.isOver ?? true,
-      };
+      const options = { signal, onCluster, onEvent: alertOn(cluster) };
       const summaries =
         first === undefined
           ? []

@@ -39,16 +39,19 @@ async function runUntil(least: number, method, more = 0) {
   const clusters: Cluster[] = [];
   let wanted = least;
   const hasEnough = () => MAXIMA.every((maxMs) => countOf(maxMs) >= wanted);
-  const summaries = await runSideBySide(runs, {
-    spawner,
-    signal: new AbortController().signal,
-    onCluster: (cluster) => clusters.push(cluster),
-    isDecided: () => {
-      if (more > 0 && wanted === least && hasEnough() && clusters.every(({ isStopped }) => isStopped))
-        wanted = Math.max(...MAXIMA.map(countOf)) + more;
-      return hasEnough();
+  const isDecided = () => {
+    if (more > 0 && wanted === least && hasEnough() && clusters.every(({ isStopped }) => isStopped))
+      wanted = Math.max(...MAXIMA.map(countOf)) + more;
+    return hasEnough();
+  };
+  const summaries = await runSideBySide(
+    runs.map((run) => ({ ...run, isDecided })),
+    {
+      spawner,
+      signal: new AbortController().signal,
+      onCluster: (cluster) => clusters.push(cluster),
     },
-  });
+  );
   expect(wanted).toBeGreaterThanOrEqual(least + more);
   expect(hasEnough()).toBe(true);
   for (const [at, { recorder }] of runs.entries()) {

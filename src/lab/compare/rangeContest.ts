@@ -28,6 +28,8 @@ export interface Contestant {
 
 /** Number of new trials between two looks at the results, which keeps the looks cheap. */
 const LOOK_EVERY = 10;
+/** The share of the minimum of trials from which a decision is foreseen. In fast mode, the rest may be running. */
+const FORESEEN_FROM = 0.5;
 /**
  * A win on split votes ends a comparison only if it holds with this multiple of the winner's median. The trials that are
  * still running would often turn a narrower win into a tie.
@@ -46,6 +48,8 @@ export class RangeContest {
   /** The design that sequential tests have shown to beat every rival. Later trials can undo its win. */
   #proven: Contestant | undefined;
   #isDecided = false;
+  /** Whether the trials so far would decide the comparison, if each design had its minimum. */
+  #isForeseen = false;
   #lacksTrials = true;
 
   /**
@@ -77,11 +81,21 @@ export class RangeContest {
     return this.#isDecided || (this.isLate() && !this.#lacksTrials);
   }
 
+  /**
+   * Whether a design needs no further trial. Slowed trials take seconds, so a foreseen decision does not wait for the
+   * minimum to finish, but only to start.
+   *
+   * @param started the design's trials including the running ones
+   */
+  hasEnough({ experiment }: Pick<Contestant, 'experiment'>, started: number): boolean {
+    return this.isOver || (this.#isForeseen && started >= comparedTrials(experiment.fast));
+  }
+
   add(range: Pick<Contestant, 'trials'>, trials: readonly TrialRecord[]): void {
     for (const trial of trials) range.trials.add(trial);
     this.#sinceLook += trials.length;
     // Once the comparison is over, any of the trials that are still running can be its last.
-    if (this.#sinceLook < (this.isOver ? 1 : LOOK_EVERY)) return;
+    if (this.#sinceLook < (this.isOver || this.#isForeseen ? 1 : LOOK_EVERY)) return;
     this.#sinceLook = 0;
     this.#look();
   }
@@ -108,21 +122,22 @@ export class RangeContest {
   }
 
   #look(): void {
-    const isShort = ({ trials, experiment }: Contestant): boolean =>
-      trials.counted.trials < comparedTrials(experiment.fast);
-    if (this.ranges.some(isShort)) return;
+    const share = Math.min(
+      ...this.ranges.map(({ trials, experiment }) => trials.counted.trials / comparedTrials(experiment.fast)),
+    );
+    if (share < FORESEEN_FROM) return;
     const verdict = this.#verdict();
     const winner = this.#winnerOf(verdict);
-    if (
-      winner !== undefined &&
-      winner !== this.#proven &&
-      verdict?.losers.every((lost) => this.#isProven(lost))
-    )
-      this.#proven = winner;
     // If all rivals lose, it is for being unstable or fragile, which no trial changes.
-    const isSettled = winner === undefined ? verdict?.best.length === 0 : winner === this.#proven;
+    const isSettled =
+      winner === undefined
+        ? verdict?.best.length === 0
+        : winner === this.#proven || verdict?.losers.every((lost) => this.#isProven(lost)) === true;
     this.#untold = this.#untold.filter((other) => !this.#differsFromFirst(other));
-    this.#isDecided = (isSettled || this.#rivals.length === 1) && this.#untold.length === 0;
+    this.#isForeseen = (isSettled || this.#rivals.length === 1) && this.#untold.length === 0;
+    if (share < 1) return;
+    if (isSettled) this.#proven = winner ?? this.#proven;
+    this.#isDecided = this.#isForeseen;
     const mayFindBest = verdict !== null && exchangeIn(verdict)?.isTradeOff === false;
     this.#lacksTrials = !isSettled && (winner !== undefined || this.#proven !== undefined || mayFindBest);
   }

@@ -44,12 +44,15 @@ export class ClusterRun {
   constructor(
     recorder: Recorder,
     { experiment, onProgress, traces, until }: ClusterRunOptions,
-    isDecided: () => boolean = () => false,
+    isDecided: (started: number) => boolean = () => false,
   ) {
     this.#experiment = experiment;
     this.log = new RunLog(experiment, recorder, onProgress, until);
     this.#traced = traces && new TracedClusters(traces, this.log.originMs);
-    this.#numbers = new TrialNumbers(experiment.trials, () => !this.log.wantsTrials || isDecided());
+    this.#numbers = new TrialNumbers(
+      experiment.trials,
+      (started) => !this.log.wantsTrials || isDecided(started),
+    );
   }
 
   get wantsTrials(): boolean {

@@ -9,15 +9,11 @@ import type { PlacementOptions } from './placement';
 
 export interface SideBySideRun extends ClusterRunOptions {
   readonly recorder: RunRecorder;
+  /** Ends the run early if it returns true, and still does once the trials that were running have been added. */
+  readonly isDecided: (startedTrials: number) => boolean;
 }
 
-export interface SideBySideOptions extends Pick<
-  PlacementOptions,
-  'spawner' | 'signal' | 'onEvent' | 'onCluster'
-> {
-  /** Ends all runs early if it returns true, and still does once the trials that were running have been added. */
-  readonly isDecided: () => boolean;
-}
+export type SideBySideOptions = Pick<PlacementOptions, 'spawner' | 'signal' | 'onEvent' | 'onCluster'>;
 
 /** Number of trials after which a cluster with a process per node gives way to another run. */
 const TURN_TRIALS = 10;
@@ -35,7 +31,7 @@ export async function runSideBySide(
   const experiments = runs.map(({ experiment }) => experiment);
   const isFast = experiments.some(({ fast }) => fast === true);
   const sides = runs.map((run) => ({
-    run: new ClusterRun(run.recorder, run, options.isDecided),
+    run: new ClusterRun(run.recorder, run, run.isDecided),
     // A slower clock needs more clusters for as many trials.
     weight: 1 / stretchOf(run.experiment).factor,
     running: 0,

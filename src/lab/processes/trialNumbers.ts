@@ -4,11 +4,11 @@ export class TrialNumbers {
 
   constructor(
     private readonly most: number,
-    private readonly isEnough: () => boolean,
+    private readonly isEnough: (started: number) => boolean,
   ) {}
 
   get areWanted(): boolean {
-    return this.#next < this.most && !this.isEnough();
+    return this.#next < this.most && !this.isEnough(this.#next);
   }
 
   /**

@@ -155,6 +155,16 @@ it('a comparison with other hardware alone ends when the two differ, and applies
   expect([decidedAt, contest.winner]).toEqual([500, undefined]);
 });
 
+it.each([
+  ['a plain difference', law(100), [false, true]],
+  ['no difference', law(5), [false, false]],
+])('with %s after 300 trials, a design has enough once 499 and 500 have started: %j', (_, rival, enough) => {
+  const ranges = pair();
+  const { contest, decidedAt } = play(ranges, [law(5), rival], 300);
+  expect(decidedAt).toBeNull();
+  expect([499, 500].map((started) => contest.hasEnough(ranges[0], started))).toEqual(enough);
+});
+
 it('too few trials name no winner', () => {
   const ranges = pair();
   expect(play(ranges, [law(2), law(100)], 30).contest.winner).toBeUndefined();
