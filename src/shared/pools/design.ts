@@ -7,7 +7,8 @@ import { durabilityOf, withFast } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields, restated, statementOf } from '../experiment/liveSettings';
 import { timeoutsOf, withTimeouts } from '../predict/advice';
-import { METHOD_PATHS, nameResults } from '../results/naming';
+import { differencesFrom, METHOD_PATHS, nameResults } from '../results/naming';
+import type { Tested } from '../settings/columns';
 import { SETTINGS } from '../settings/settings';
 import { experimentOf, NO_FAULTS, setupKey, type Setup } from './setup';
 
@@ -35,9 +36,13 @@ export function sameCurve(a: ClusterSettings, b: ClusterSettings): boolean {
   return sameDesign(withTimeouts(a, timeoutsOf(b)), b);
 }
 
+function withSoftware(settings: ClusterSettings, software: ClusterSettings): ClusterSettings {
+  return withTraits({ ...settings, ...timingOf(software) }, software);
+}
+
 /** Whether two designs differ only in their software. Ranges per node serve another goal, and must be equal too. */
 export function areRivals(a: ClusterSettings, b: ClusterSettings): boolean {
-  return sameDesign(withTraits({ ...a, ...timingOf(b) }, b), b);
+  return sameDesign(withSoftware(a, b), b);
 }
 
 /** Returns the design of an experiment, stated as `other` is wherever its trials would have run the same. */
@@ -75,21 +80,64 @@ export interface Labelled {
   readonly experiment?: Experiment | undefined;
 }
 
-/** Returns for each design the phrases that tell it from the others, apart from its range and heartbeat. */
-export function differencesOf(designs: readonly Labelled[]): readonly (readonly string[])[] {
+const pathsOf = (...settings: readonly { readonly path: string }[]): string[] =>
+  settings.map(({ path }) => path);
+/** The settings that a row has in other places than its label. */
+const UNLABELLED = [...pathsOf(SETTINGS.electionTimeout, SETTINGS.heartbeat), ...METHOD_PATHS];
+const HARDWARE = pathsOf(SETTINGS.nodes, SETTINGS.places, SETTINGS.persist, SETTINGS.durability);
+
+/** Returns designs as results of one kind and method, so that only their own settings can differ. */
+function asTested(designs: readonly Labelled[]): Tested[] {
   const system = designs.find(({ experiment }) => experiment)?.experiment?.system;
-  const tested = designs.map(({ settings, experiment }) => {
+  return designs.map(({ settings, experiment }) => {
     const assumesWrite = experiment === undefined || durabilityOf(experiment) !== 'fsync';
     return { experiment: withFast(experimentOf({ settings, system, own: NO_FAULTS }), assumesWrite) };
   });
-  // The sites make a long label, and usually follow from the number of nodes.
+}
+
+/** Returns the paths that labels leave out. The sites make a long phrase, and usually follow from the number of nodes. */
+function omittedAmong(designs: readonly Labelled[]): string[] {
   const doSitesFollow = [...groupBy(designs, ({ settings }) => settings.nodes)].every(
     ([nodes, alike]) =>
       new Set(alike.map(({ settings: { places } }) => places && sitesOf(places, nodes).join())).size === 1,
   );
-  const { electionTimeout, heartbeat, places } = SETTINGS;
-  const omitted = [electionTimeout, heartbeat, ...(doSitesFollow ? [places] : [])].map(({ path }) => path);
-  return nameResults(tested, [...omitted, ...METHOD_PATHS]).labels;
+  return doSitesFollow ? [...UNLABELLED, SETTINGS.places.path] : UNLABELLED;
+}
+
+/** Returns for each design the phrases that tell it from the others, apart from its range and heartbeat. */
+export function differencesOf(designs: readonly Labelled[]): readonly (readonly string[])[] {
+  return nameResults(asTested(designs), omittedAmong(designs)).labels;
+}
+
+/** Returns phrases for all that changes from one design to another, apart from the range and heartbeat. */
+export function changesTo(design: Labelled, from: Labelled): string[] {
+  const [base, changed] = asTested([from, design]);
+  const phrases = base && changed ? differencesFrom(base, changed, omittedAmong([from, design])) : [];
+  // In "no PreVote and 5 nodes", the "no" could be read as covering both.
+  return phrases.toSorted((a, b) => Number(a.startsWith('no ')) - Number(b.startsWith('no ')));
+}
+
+/** Like `differencesOf`, but names hardware only where it is not that of `current`, which the settings show. */
+export function differencesBeside(
+  current: ClusterSettings,
+  designs: readonly Labelled[],
+): (readonly string[])[] {
+  const software = nameResults(asTested(designs), [...UNLABELLED, ...HARDWARE]).labels;
+  const whole = differencesOf(designs);
+  return designs.map((design, at) => {
+    const own = software[at] ?? [];
+    const onHardware = {
+      ...withSoftware(current, design.settings),
+      nodeTimeouts: design.settings.nodeTimeouts,
+    };
+    const hardware = sameDesign(design.settings, onHardware)
+      ? []
+      : changesTo(design, { ...design, settings: onHardware });
+    // A usual value such as "no PreVote" is named only if the label would be empty without it.
+    return hardware.length === 0
+      ? own
+      : [...hardware, ...own.filter((phrase) => whole[at]?.includes(phrase))];
+  });
 }
 
 /** Names a design in a sentence: "150–300 ms with PreVote". */
@@ -113,7 +161,7 @@ export function lostProtectionInWords(current: ClusterSettings, design: ClusterS
 
 /** Names a design by the least that tells it from the current one: "150–500 ms", "heartbeat 50 ms" or "PreVote". */
 export function changeFrom(current: ClusterSettings, design: ClusterSettings): string {
-  const [, differences = []] = differencesOf([{ settings: current }, { settings: design }]);
+  const differences = changesTo({ settings: design }, { settings: current });
   if (differences.length > 0) return inSeries(differences);
   const range = rangeInWords(design);
   return range === rangeInWords(current) ? `heartbeat ${design.heartbeatMs} ms` : range;

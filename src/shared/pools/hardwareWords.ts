@@ -4,7 +4,7 @@ import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import { predictedWrite } from '../experiment/chargedWrites';
 import { serversInWords } from '../predict/improvement';
 import { chosenRange, exceedsBeyondChance, judgeRanges, type JudgedRange } from '../predict/measuredRanges';
-import { areRivals, differencesOf, type Labelled } from './design';
+import { areRivals, changesTo, type Labelled } from './design';
 import { costsOf, splitsAgainst } from './rangeVerdictWords';
 
 /** A measured design with the figures by which it is judged. */
@@ -42,9 +42,8 @@ function gainsOf(other: JudgedDesign, own: JudgedDesign): string[] {
 }
 
 function sentenceOn(other: JudgedDesign, own: JudgedDesign): string {
-  const [, differences = []] = differencesOf([own, other]);
   const range = rangeInWords(other.timeouts);
-  const name = `${inSeries(differences)}${range === rangeInWords(own.timeouts) ? '' : ` at ${range}`}`;
+  const name = `${inSeries(changesTo(other, own))}${range === rangeInWords(own.timeouts) ? '' : ` at ${range}`}`;
   const addedServers = other.settings.nodes - own.settings.nodes;
   const price = [
     addedServers > 0 && serversInWords(addedServers, 'more'),

@@ -28,6 +28,8 @@ export interface RangeRow {
   readonly label: string;
   /** Phrases for the settings, other than the range and heartbeat, that tell the row from the others. */
   readonly differences?: readonly string[];
+  /** A shorter form of `differences`, for a table that stands beside the current settings. */
+  readonly briefDifferences?: readonly string[];
   /** The heartbeat and the method, where they differ; may be empty. */
   readonly detail: string;
   /** The part of `detail` that says how a range was measured; may be empty. */

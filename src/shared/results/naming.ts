@@ -134,6 +134,15 @@ export function nameResults(results: readonly Tested[], omitted: readonly string
   return { shared, labels, differing: varied.map(({ setting }) => inSentence(setting.label)) };
 }
 
+/** Returns phrases for every setting in which a result differs from another, including those with their usual value. */
+export function differencesFrom(base: Tested, result: Tested, omitted: readonly string[] = []): string[] {
+  const [before, after] = [partsOf(base), partsOf(result)];
+  return NAMED.flatMap(({ path }, at) => {
+    const [was, now] = distinguished([before[at] ?? [], after[at] ?? []].flat());
+    return now === undefined || now.exact === was?.exact || omitted.includes(path) ? [] : now.phrase;
+  });
+}
+
 /** The settings that `assumptionsInWords` has words for, and the method. */
 const ASSUMPTION_PATHS = [
   ...METHOD_PATHS,

@@ -84,7 +84,7 @@ it('designs get the verdict of Live: the best on the baseline’s hardware, and 
     [preVote],
     [plain],
   ]);
-  expect(ranges.why).toMatch(/ With 7 nodes: a p99 200 ms shorter, for two more servers\.$/);
+  expect(ranges.why).toMatch(/ With 7 nodes and no PreVote: a p99 200 ms shorter, for two more servers\.$/);
 });
 
 it('the verdict follows the choice of clean trials', async () => {

@@ -32,19 +32,19 @@ const seven = storedRun(300, 1, 1000, 300, { seed: 3, nodes: 7 });
 it('the verdict names the best design on the same hardware, and the gain and cost of other hardware', async () => {
   const open = await live([plain, preVote, seven]);
   expect(names()).toEqual([
-    '150–300 ms, 5 nodes current',
-    '150–300 ms, 5 nodes, PreVote best',
+    '150–300 ms, no PreVote current',
+    '150–300 ms, PreVote best',
     '150–300 ms, 7 nodes',
   ]);
   expect(verdict()).toBe(
-    '150–300 ms with PreVote is best 0.50% split votes against 5.8% at 150–300 ms without PreVote. The p99 gap is within chance. With 7 nodes: a p99 140 ms shorter, for two more servers.',
+    '150–300 ms with PreVote is best 0.50% split votes against 5.8% at 150–300 ms without PreVote. The p99 gap is within chance. With 7 nodes and no PreVote: a p99 140 ms shorter, for two more servers.',
   );
   await click(open.button(/^Use PreVote/));
   await open.pass(1500);
   expect(open.lab.cluster!.settings).toMatchObject({ nodes: 5, preVote: true });
   expect(names()).toEqual([
-    '150–300 ms, 5 nodes',
-    '150–300 ms, 5 nodes, PreVote best current',
+    '150–300 ms, no PreVote',
+    '150–300 ms, PreVote best current',
     '150–300 ms, 7 nodes',
   ]);
 });
@@ -71,6 +71,15 @@ it('the histogram, the CSV and the report have the measured rows of the table', 
     runIds: rows.map(({ id }) => id),
     baseline: plain.runId,
   });
+});
+
+it('a label names each difference in hardware from the current design, even a usual value', async () => {
+  await live([plain, seven], { persist: { kind: 'fixed', ms: 12 } });
+  expect(names()).toEqual([
+    '150–300 ms current',
+    '150–300 ms, disk 1 ms (assumed)',
+    '150–300 ms, 7 nodes, disk 1 ms (assumed)',
+  ]);
 });
 
 it('a verdict on other switches does not pass for one on the current design', async () => {

@@ -50,8 +50,8 @@ it('each offered change is a predicted row, one click makes it current, and Undo
     'Keep 150–300 ms No other range is clearly better. PreVote (one more round trip) and 5 nodes (two more servers) would help.',
   );
   expect(rows()).toEqual([
-    expect.stringMatching(/^150–300 ms, 3 nodes current ?\d\.\d%.*predicted$/),
-    expect.stringMatching(/^150–300 ms, 3 nodes, PreVote offered ?[01]\.\d+%.*predicted$/),
+    expect.stringMatching(/^150–300 ms, no PreVote current ?\d\.\d%.*predicted$/),
+    expect.stringMatching(/^150–300 ms, PreVote offered ?[01]\.\d+%.*predicted$/),
     expect.stringMatching(/^150–\d+ ms, 5 nodes offered ?[01]\.\d+%.*predicted$/),
   ]);
   expect(remark()).toBe('The disk decides the split votes.');

@@ -1,5 +1,5 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { hasDesign, sameDesign } from '../../../shared/pools/design';
+import { differencesBeside, hasDesign, sameDesign } from '../../../shared/pools/design';
 import { isAlike, type Pool } from '../../../shared/pools/pool';
 import { rangeRows, standingIn, type RangeRow } from '../../../shared/pools/rangeRows';
 import { poolOf, type Judgement } from './verdict';
@@ -38,12 +38,18 @@ export function tableRows({ current, pools, isRunning, offers, judgement }: Tabl
   );
   const verdict = running.length === 0 ? judgement.verdict : null;
   const advisedPool = poolOf(advised, [...compared.filter((one) => shown.includes(one)), ...shown]) ?? null;
+  const rows = rangeRows(shown, unmeasured);
+  const brief = differencesBeside(
+    current,
+    rows.map(({ settings, measured }) => ({ settings, experiment: measured?.experiment })),
+  );
 
-  return rangeRows(shown, unmeasured).map((row): TableRow => {
+  return rows.map((row, at): TableRow => {
     const { id, measured: pool } = row;
     const earlier = pool && joined.find((other) => isAlike(other, pool));
     return {
       ...row,
+      briefDifferences: brief[at] ?? [],
       earlierTrials: earlier?.summary.trials,
       isRunning: isRunning(pool),
       isCurrent: isRowOf(row, current),

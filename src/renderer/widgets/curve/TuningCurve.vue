@@ -29,7 +29,7 @@ const actions = useActions();
 /** Lower plots give the room of their axis titles to the curves. */
 const TITLED_FROM_PX = 130;
 /** Plots this wide and below this height name the x axis in their headings instead. */
-const IN_HEADING_PX = { width: 500, height: 200 };
+const IN_HEADING_PX = { width: 520, height: 230 };
 const size = useSize(useTemplateRef<HTMLElement>('plots'));
 const isAxisInHeading = computed(
   () => size.value.width >= IN_HEADING_PX.width && size.value.height < IN_HEADING_PX.height,

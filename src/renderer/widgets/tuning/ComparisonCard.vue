@@ -158,20 +158,21 @@ header > :deep(.enlarge) {
   display: grid;
   float: right;
   width: 196px;
-  height: 50px;
+  height: 39px;
   margin-left: 8px;
   align-content: start;
+  line-height: 1.1;
   text-align: center;
 }
 
 .main:has(.long) {
   height: auto;
-  min-height: 50px;
+  min-height: 39px;
 }
 
 .main :deep(.button) {
   height: auto;
-  min-height: 32px;
+  min-height: 27px;
   gap: 5px;
   padding: 2px 4px;
   line-height: 1.15;
@@ -227,7 +228,7 @@ header > :deep(.enlarge) {
 /* This height leaves the curves 120 px between their axes. */
 @media (height >= 760px) {
   .comparison > .curve {
-    flex-basis: 180px;
+    flex-basis: 202px;
   }
 }
 

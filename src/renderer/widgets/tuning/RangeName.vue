@@ -17,7 +17,8 @@ const props = defineProps<{
   isRange: boolean;
 }>();
 
-const differences = computed(() => props.row.differences?.map((phrase) => `, ${phrase}`).join('') ?? '');
+const differences = computed(() => props.row.briefDifferences?.map((phrase) => `, ${phrase}`).join('') ?? '');
+const wholeName = computed(() => (props.row.differences?.length ? rowName(props.row) : undefined));
 const runs = computed(() => (props.isRange ? (props.row.measured?.parts.length ?? 0) : 0));
 const detail = computed(() => props.row.way ?? props.row.detail);
 
@@ -40,27 +41,27 @@ const tags = computed(() => {
   <th scope="row" :class="{ range: isRange }">
     <div class="line">
       <span v-if="row.colour" class="swatch" :style="{ background: colourStyle(row.colour) }"></span>
-      <component
-        :is="isRange ? 'button' : 'span'"
-        class="name"
-        v-bind="
-          isRange
-            ? {
-                type: 'button',
-                'aria-pressed': selected,
-                'aria-label': differences ? rowName(row) : undefined,
-                'aria-description': row.offer,
-              }
-            : {}
-        "
-        >{{ isRange ? row.label.replace(/ ms$/, '') : row.label
-        }}<span v-if="isRange" class="unseen"> ms</span></component
-      >
-      <span v-if="withHeartbeat" class="heartbeat soft"
-        ><span class="unseen">, heartbeat </span>{{ row.settings?.heartbeatMs
-        }}<span class="unseen"> ms</span></span
-      >
-      <span v-if="differences" class="truncate" :title="rowName(row)">{{ differences }}</span>
+      <span class="label">
+        <component
+          :is="isRange ? 'button' : 'span'"
+          class="name"
+          v-bind="
+            isRange
+              ? {
+                  type: 'button',
+                  'aria-pressed': selected,
+                  'aria-label': wholeName,
+                  'aria-description': row.offer,
+                }
+              : {}
+          "
+          >{{ isRange ? row.label.replace(/ ms$/, '') : row.label
+          }}<span v-if="isRange" class="unseen"> ms</span></component
+        ><span v-if="withHeartbeat" class="heartbeat soft"
+          ><span class="unseen">, heartbeat </span>{{ row.settings?.heartbeatMs
+          }}<span class="unseen"> ms</span></span
+        ><span v-if="differences" :title="wholeName">{{ differences }}</span>
+      </span>
       <small v-if="runs > 1" class="runs" title="The row pools this many runs with the same settings.">{{
         ` ${runs} runs`
       }}</small>
@@ -96,9 +97,12 @@ const tags = computed(() => {
   forced-color-adjust: none;
 }
 
-/* A long label gives way, instead of widening the table. */
-.range .line {
-  contain: inline-size;
+/* A long label wraps, because its end may be all that tells two rows apart. */
+.range .label {
+  line-height: 1.15;
+}
+
+.range .line :is(.name, .heartbeat, small) {
   white-space: nowrap;
 }
 

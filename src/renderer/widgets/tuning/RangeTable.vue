@@ -77,7 +77,7 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 <template>
   <table
     class="ranges"
-    :class="{ steady: areRanges, crowded: hasPauses || hasDesigns }"
+    :class="{ steady: areRanges, crowded: hasPauses || hasDesigns, designs: hasDesigns }"
     aria-label="Split votes and downtime"
   >
     <thead>
@@ -293,6 +293,10 @@ tr:has(button):not(.current):hover {
   .steady thead :is(.median, .bad, .pause, .trials) {
     width: 10%;
   }
+
+  .steady.designs thead :is(.median, .bad, .pause, .trials) {
+    width: 7%;
+  }
 }
 
 @container ranges (width < 710px) {
@@ -307,6 +311,10 @@ tr:has(button):not(.current):hover {
 
 @container ranges (width < 620px) {
   .crowded .bounds {
+    display: none;
+  }
+
+  .designs .pause {
     display: none;
   }
 
