@@ -1,5 +1,6 @@
 import { cpus, totalmem } from 'node:os';
 import { checker } from './checker';
+import { comparison } from './comparison';
 import { curves } from './curves';
 import { desktop } from './desktop';
 import { diagnosis } from './diagnosis';
@@ -49,6 +50,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   storm,
   'long-storm': longStorm,
   curves,
+  comparison,
   export: exportTable,
   'many-runs': manyRuns,
   'fast-bias': fastBias,
@@ -67,6 +69,7 @@ const ON_REQUEST = [
   'storm',
   'long-storm',
   'curves',
+  'comparison',
   'improvements-live',
   'export',
   'many-runs',
