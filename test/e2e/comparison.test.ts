@@ -98,7 +98,7 @@ it('one drag reaches the recommended range and changes the cluster once, and a c
 
 it('one click compares two ranges and applies the better, and a second saves the comparison', async () => {
   await window.field('Comparison').locator('.primary').click();
-  await expectNothingMoved(/^Comparing two ranges/);
+  await expectNothingMoved(/^Comparing 2 designs/);
   await window.field('Measuring').waitFor({ state: 'detached', timeout: COMPARE_PATIENCE_MS });
   await expectNothingMoved(/^150–500 ms is best/);
   expect(await window.field('to').inputValue()).toBe('500');

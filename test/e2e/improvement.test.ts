@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { LabWindow } from './labWindow';
 import { setUpWindow } from './setUp';
-import { QUIET } from './support';
+import { COMPARE_PATIENCE_MS, QUIET } from './support';
 
 let window: LabWindow;
 
@@ -31,4 +31,22 @@ it('the offers move nothing in the smallest window, where they replace a longer 
     .toEqual([expect.stringContaining('A wider range'), expect.stringContaining('would help')]);
   const [usual, offered] = (await places.jsonValue()).slice(-2);
   expect(offered!.tableY).toBeCloseTo(usual!.tableY, 1);
+});
+
+it('one click measures three designs and keeps the hardware, and a second saves them', async () => {
+  const { page } = window;
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const compare = window.button(/^Compare with 2 designs/);
+  await compare.waitFor();
+  const curves = () => window.field('Tuning curve').boundingBox();
+  const before = await curves();
+  await compare.click();
+  await window.verdict.getByText(/^Comparing 3 designs/).waitFor();
+  expect(await curves()).toEqual(before);
+  await window.field('Measuring').waitFor({ state: 'detached', timeout: COMPARE_PATIENCE_MS });
+  expect(await window.export('Export')).toMatchObject([
+    { label: '150-300 ms, 3 nodes', nodes: '3', pre_vote: 'false' },
+    { label: '150-300 ms, 3 nodes, PreVote', nodes: '3', pre_vote: 'true' },
+    { nodes: '5', pre_vote: 'false', best_measured: '', current: 'false' },
+  ]);
 });

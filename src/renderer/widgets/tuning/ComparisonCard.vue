@@ -151,28 +151,29 @@ header {
 
 header > :deep(.enlarge) {
   float: right;
-  margin: 3px -2px 0 2px;
+  margin: -2px -2px 0 2px;
 }
 
 .main {
   display: grid;
   float: right;
   width: 196px;
-  height: 39px;
-  margin-left: 8px;
+  height: 43px;
+  margin: -4px 0 0 8px;
   align-content: start;
-  line-height: 1.1;
+  gap: 2px;
+  line-height: 1;
   text-align: center;
 }
 
 .main:has(.long) {
   height: auto;
-  min-height: 39px;
+  min-height: 43px;
 }
 
 .main :deep(.button) {
   height: auto;
-  min-height: 27px;
+  min-height: 28px;
   gap: 5px;
   padding: 2px 4px;
   line-height: 1.15;
@@ -196,6 +197,7 @@ header > :deep(.enlarge) {
   height: var(--height);
   overflow: auto;
   container: ranges / inline-size;
+  scrollbar-gutter: stable;
   scrollbar-width: thin;
 }
 
@@ -222,7 +224,7 @@ header > :deep(.enlarge) {
 .comparison > .curve {
   --zoom: 1;
 
-  flex: 1 0 130px;
+  flex: 1 0 110px;
 }
 
 /* This height leaves the curves 120 px between their axes. */
@@ -235,6 +237,7 @@ header > :deep(.enlarge) {
 @media (width < 1160px) {
   .main {
     width: 104px;
+    height: 52px;
   }
 
   .main :deep(kbd) {

@@ -60,7 +60,7 @@ const tags = computed(() => {
         ><span v-if="withHeartbeat" class="heartbeat soft"
           ><span class="unseen">, heartbeat </span>{{ row.settings?.heartbeatMs
           }}<span class="unseen"> ms</span></span
-        ><span v-if="differences" :title="wholeName">{{ differences }}</span>
+        ><span v-if="differences" class="differences" :title="wholeName">{{ differences }}</span>
       </span>
       <small v-if="runs > 1" class="runs" title="The row pools this many runs with the same settings.">{{
         ` ${runs} runs`
@@ -97,13 +97,17 @@ const tags = computed(() => {
   forced-color-adjust: none;
 }
 
-/* A long label wraps, because its end may be all that tells two rows apart. */
+.range .line {
+  white-space: nowrap;
+}
+
 .range .label {
   line-height: 1.15;
 }
 
-.range .line :is(.name, .heartbeat, small) {
-  white-space: nowrap;
+/* A long label wraps, because its end may be all that tells two rows apart. */
+.differences {
+  white-space: normal;
 }
 
 .heartbeat::before {
