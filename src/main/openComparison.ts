@@ -88,7 +88,10 @@ export async function openComparison(
         traces,
         experiment: range.experiment,
         until: { timeLimitMs: mayContinue === true ? continuedLimitMs(usualMs) : usualMs },
-        isDecided: (started: number) => contest?.hasEnough(range, range.earlierTrials + started) ?? true,
+        isDecided: (started: number) => {
+          const judged = predicted?.[contestants.indexOf(range)];
+          return judged === undefined || contest?.hasEnough(judged, range.earlierTrials + started) !== false;
+        },
         onProgress: (progress: MeasurementProgress) => {
           contest?.add(range, progress.newTrials);
           onProgress(progress);

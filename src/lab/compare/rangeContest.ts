@@ -87,8 +87,8 @@ export class RangeContest {
    *
    * @param started the design's trials including the running ones
    */
-  hasEnough({ experiment }: Pick<Contestant, 'experiment'>, started: number): boolean {
-    return this.isOver || (this.#isForeseen && started >= comparedTrials(experiment.fast));
+  hasEnough(range: Contestant, started: number): boolean {
+    return this.isOver || (this.#isForeseen && started >= fewestTrialsOf(range));
   }
 
   add(range: Pick<Contestant, 'trials'>, trials: readonly TrialRecord[]): void {
@@ -123,7 +123,7 @@ export class RangeContest {
 
   #look(): void {
     const share = Math.min(
-      ...this.ranges.map(({ trials, experiment }) => trials.counted.trials / comparedTrials(experiment.fast)),
+      ...this.ranges.map((range) => range.trials.counted.trials / fewestTrialsOf(range)),
     );
     if (share < FORESEEN_FROM) return;
     const verdict = this.#verdict();
@@ -177,6 +177,12 @@ export class RangeContest {
         return true;
     }
   }
+}
+
+/** A design that is unstable with any traits loses whatever its trials show, and those can be very slow. */
+function fewestTrialsOf({ experiment, risks }: Contestant): number {
+  const isLost = risks.risk === 'unstable' && risks.traits === undefined;
+  return comparedTrials(experiment.fast === true && !isLost);
 }
 
 function splitsOf({ trials: { counted } }: Contestant): Counts {

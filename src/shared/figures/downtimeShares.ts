@@ -38,6 +38,8 @@ export interface DowntimeShares extends RangeSpread {
 const MOST_BINS = 28;
 /** Maximum factor by which a manual election may widen the axis. A user can leave a cluster leaderless for minutes. */
 const MANUAL_REACH = 3;
+/** Maximum factor by which a rival's tail may extend the axis. One unstable row would put all others into one bin. */
+const RIVAL_REACH = 2;
 /** Index of the first series style for pinned runs, the first with a dash pattern, which sets them apart from measured ranges. */
 const FIRST_PINNED_LOOK = 1;
 
@@ -58,9 +60,13 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
     ...pinned.map((run) => ({ name: run.label, steps: run.spread.steps })),
   ];
   const all = series.map(({ steps }) => steps);
-  const ends = all.flatMap((steps) =>
-    [steps[0], steps.find(({ y }) => y >= TAIL) ?? steps.at(-1)].flatMap((step) => step?.x ?? []),
-  );
+  const ofRivals = rivals.map((rival) => rival.spread.steps);
+  const whole = all.filter((steps) => !ofRivals.includes(steps)).flatMap((steps) => endsOf(steps, TAIL));
+  const rivalReachMs = RIVAL_REACH * Math.max(...whole, ...ofRivals.flatMap((steps) => endsOf(steps, 0.5)));
+  const ends = [
+    ...whole,
+    ...ofRivals.flatMap((steps) => endsOf(steps, TAIL)).map((ms) => Math.min(ms, rivalReachMs)),
+  ];
   const reachMs = ends.length === 0 ? Infinity : MANUAL_REACH * Math.max(...ends);
   const axis = timeAxis('downtime', [...ends, ...manualMs.filter((ms) => ms <= reachMs)]);
 
@@ -172,6 +178,11 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       ]),
   };
   return { chart, bins: { start, width, counts: bars.map(({ y }) => Math.round(y * spread.trials)) } };
+}
+
+/** Returns the shortest downtime and the one at a quantile, or nothing without trials. */
+function endsOf(steps: readonly Step[], quantile: number): number[] {
+  return [steps[0], steps.find(({ y }) => y >= quantile) ?? steps.at(-1)].flatMap((step) => step?.x ?? []);
 }
 
 /** Returns the smallest round width of at least `wantedMs`. Quarters count as round, as 20 to 50 is too long a step. */

@@ -93,6 +93,19 @@ it('a range that deposes healthy leaders loses although it fails over sooner', (
   expect(play(ranges, [law(100, 300), law(20)]).contest.winner).toBe(ranges[1]);
 });
 
+it('a design that is unstable with any traits needs only 100 trials', () => {
+  const ranges = [
+    contestant({ latency: { kind: 'fixed', ms: 80 } }),
+    contestant({
+      latency: { kind: 'fixed', ms: 80 },
+      electionTimeoutMinMs: 1000,
+      electionTimeoutMaxMs: 2000,
+    }),
+  ];
+  const { contest } = play(ranges, [law(2), law(20)], 300);
+  expect(ranges.map((range) => contest.hasEnough(range, 300))).toEqual([true, false]);
+});
+
 describe('past its usual time limit, a comparison', () => {
   const laws = (medianMs) => [
     { ...law(10), usualMs: 200 },

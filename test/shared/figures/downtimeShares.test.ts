@@ -129,3 +129,12 @@ it('the CSV counts no trials in bins that come from a thinned distribution', () 
   for (const [, , , from, to, share] of bins)
     expect(Math.abs(share - all.filter((ms) => ms >= from && ms < to).length / 5000)).toBeLessThan(0.002);
 });
+
+it('the axis reaches the median of every rival, but not all of a long tail', () => {
+  const rivals = [
+    named('slow', evenly(100, 1000, 1200)),
+    named('unstable', [...evenly(90, 200, 400), ...evenly(10, 20_000, 30_000)]),
+  ];
+  const { x } = shares(evenly(100, 200, 400), { rivals }).chart;
+  expect(x.max).toSatisfy((ms) => ms >= 1200 && ms <= 3000);
+});

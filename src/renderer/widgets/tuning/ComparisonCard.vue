@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { isFirstClick, type LabAction } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
@@ -54,6 +54,19 @@ const limit = computed(() =>
     : `takes up to ${duration(verdicts.limitMs, 'coarse')}`,
 );
 
+// Labels that wrap leave room for fewer rows, which can hide the current one.
+const frame = useTemplateRef<HTMLElement>('frame');
+watch(
+  () => table.rows.findIndex(({ isCurrent }) => isCurrent),
+  () => {
+    const [box, row] = [frame.value, frame.value?.querySelector('tr.current')];
+    if (!box || !row) return;
+    const belowPx = row.getBoundingClientRect().bottom - box.getBoundingClientRect().bottom;
+    box.scrollTop = Math.max(0, box.scrollTop + belowPx);
+  },
+  { flush: 'post' },
+);
+
 async function select(id: string): Promise<void> {
   const row = table.rows.find((one) => one.id === id);
   if (row !== undefined) await ranges.select(row.settings, id);
@@ -91,6 +104,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       </div>
     </header>
     <div
+      ref="frame"
       class="rows"
       tabindex="0"
       role="group"

@@ -123,8 +123,9 @@ small {
   color: var(--text-soft);
 }
 
-.runs {
-  padding-left: 4px;
+.runs::before {
+  content: '·' / '';
+  margin-left: 4px;
 }
 
 .tags small {
