@@ -7,8 +7,8 @@ import { splitVotesInWords } from '../../../shared/predict/predictedRate';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { count, duration, interval, percent } from '../../basics/format';
 import UiTip from '../ui/UiTip.vue';
-import { PAUSE_ABOUT } from './predictionRows';
 import { badDayOf, bounds, inMs } from './rangeCells';
+import { columnsOf } from './rangeColumns';
 import RangeName from './RangeName.vue';
 
 /** Table with a row per design or compared run. With `onSelect`, each row is a button. */
@@ -34,30 +34,7 @@ const hasHeartbeats = computed(
   () => new Set(props.rows.map(({ settings }) => settings?.heartbeatMs)).size > 1,
 );
 
-const columns = computed(() => {
-  const writeMs = props.rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
-  const writes = writeMs === undefined ? 'slow writes' : `writes of ${duration(writeMs)}`;
-  return [
-    [
-      'rate',
-      'split votes',
-      'The share of leader crashes with a split vote, and its 95% confidence interval.',
-    ],
-    ['median', 'median', 'The median downtime after a leader crash.'],
-    [
-      'p99',
-      'p99',
-      'The downtime that 99 of 100 leader crashes stay under. ≈ marks a figure that rests on so few slow trials that it may be off by more than 5%.',
-    ],
-    areRanges.value && [
-      'bad',
-      'bad\u00a0day',
-      `The predicted p99 downtime with twice the latency, jitter and ${writes}.`,
-    ],
-    hasPauses.value && ['pause', 'pause survived', PAUSE_ABOUT],
-    ['trials', 'trials', 'The number of measured trials. Figures in italics are predicted.'],
-  ].filter((column) => column !== false);
-});
+const columns = computed(() => columnsOf(props.rows, areRanges.value, hasPauses.value));
 
 const isDowntime = ([id]: readonly string[]): boolean => id === 'median' || id === 'p99' || id === 'bad';
 /** The two rows of headings. In the upper one, the median stands for all columns of downtime. */
