@@ -3,15 +3,8 @@ import { canonical } from '../../shared/basics/same';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { statementOf } from '../../shared/experiment/liveSettings';
 import { taskOf } from '../../shared/pools/method';
-import {
-  areRivals,
-  clusterKey,
-  designBeside,
-  designKey,
-  differencesOf,
-  lostProtectionInWords,
-  sameCurve,
-} from '../../shared/pools/design';
+import { areRivals, clusterKey, designBeside, designKey, sameCurve } from '../../shared/pools/design';
+import { differencesOf, lostProtectionInWords } from '../../shared/pools/designNames';
 import { hardwareInWords, type JudgedDesign } from '../../shared/pools/hardwareWords';
 import { wayOf } from '../../shared/pools/pool';
 import { judgedRange } from '../../shared/pools/rangeRows';

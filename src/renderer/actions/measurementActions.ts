@@ -10,7 +10,7 @@ import {
 } from '@lucide/vue';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { defaultSeed } from '../../shared/experiment/seed';
-import { changeFrom } from '../../shared/pools/design';
+import { changeFrom } from '../../shared/pools/designNames';
 import { drawsSeed } from '../state/experiments/draft';
 import { useDraftStore } from '../state/experiments/draftStore';
 import { useSweepStore } from '../state/experiments/sweepStore';

@@ -4,7 +4,8 @@ import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import { predictedWrite } from '../experiment/chargedWrites';
 import { serversInWords } from '../predict/improvement';
 import { chosenRange, exceedsBeyondChance, judgeRanges, type JudgedRange } from '../predict/measuredRanges';
-import { areRivals, changesTo, type Labelled } from './design';
+import { areRivals } from './design';
+import { changesTo, type Labelled } from './designNames';
 import { costsOf, splitsAgainst } from './rangeVerdictWords';
 
 /** A measured design with the figures by which it is judged. */

@@ -9,7 +9,8 @@ import type { ColourName } from '../figures/look';
 import type { Forecast } from '../predict/forecast';
 import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
-import { designKey, differencesOf } from './design';
+import { designKey } from './design';
+import { differencesOf } from './designNames';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
 

@@ -12,7 +12,7 @@ import {
 } from '../predict/measuredRanges';
 import { instabilityInWords } from '../predict/stability';
 import { SAME_P99 } from '../results/rangeRule';
-import { designInWords } from './design';
+import { designInWords } from './designNames';
 
 export interface VerdictWords {
   /** The result, without a full stop. */

@@ -4,14 +4,8 @@ import { cached } from '../../../shared/basics/cache';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import {
-  areRivals,
-  changeFrom,
-  clusterKey,
-  designBeside,
-  sameCurve,
-  sameDesign,
-} from '../../../shared/pools/design';
+import { areRivals, clusterKey, designBeside, sameCurve, sameDesign } from '../../../shared/pools/design';
+import { changeFrom } from '../../../shared/pools/designNames';
 import { taskOf } from '../../../shared/pools/method';
 import type { Pool } from '../../../shared/pools/pool';
 import { hasFaults, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';

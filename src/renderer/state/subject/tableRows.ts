@@ -1,5 +1,6 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { differencesBeside, hasDesign, sameDesign } from '../../../shared/pools/design';
+import { hasDesign, sameDesign } from '../../../shared/pools/design';
+import { differencesBeside } from '../../../shared/pools/designNames';
 import { isAlike, type Pool } from '../../../shared/pools/pool';
 import { rangeRows, standingIn, type RangeRow } from '../../../shared/pools/rangeRows';
 import { poolOf, type Judgement } from './verdict';

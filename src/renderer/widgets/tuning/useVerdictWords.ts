@@ -1,13 +1,8 @@
 import { computed } from 'vue';
 import { NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
 import { withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
-import {
-  areRivals,
-  changeFrom,
-  differencesOf,
-  lostProtectionInWords,
-  sameDesign,
-} from '../../../shared/pools/design';
+import { areRivals, sameDesign } from '../../../shared/pools/design';
+import { changeFrom, differencesOf, lostProtectionInWords } from '../../../shared/pools/designNames';
 import { hardwareInWords } from '../../../shared/pools/hardwareWords';
 import type { Pool } from '../../../shared/pools/pool';
 import { rowName, type RangeRow } from '../../../shared/pools/rangeRows';
