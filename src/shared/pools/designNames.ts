@@ -1,3 +1,4 @@
+import { cached } from '../basics/cache';
 import { inSeries, rangeInWords } from '../basics/format';
 import { groupBy } from '../basics/groupBy';
 import type { ClusterSettings } from '../cluster/settings';
@@ -7,7 +8,7 @@ import type { Experiment } from '../experiment/experiment';
 import { differencesFrom, METHOD_PATHS, nameResults } from '../results/naming';
 import type { Tested } from '../settings/columns';
 import { SETTINGS } from '../settings/settings';
-import { sameDesign, withSoftware } from './design';
+import { rivalsKey, withSoftware } from './design';
 import { experimentOf, NO_FAULTS } from './setup';
 
 /** A design with the experiment that measured it, if one has. */
@@ -22,12 +23,17 @@ const pathsOf = (...settings: readonly { readonly path: string }[]): string[] =>
 const UNLABELLED = [...pathsOf(SETTINGS.electionTimeout, SETTINGS.heartbeat), ...METHOD_PATHS];
 const HARDWARE = pathsOf(SETTINGS.nodes, SETTINGS.places, SETTINGS.persist, SETTINGS.durability);
 
+const experiments = new WeakMap<ClusterSettings, Map<string, Experiment>>();
+
 /** Returns designs as results of one kind and method, so that only their own settings can differ. */
 function asTested(designs: readonly Labelled[]): Tested[] {
   const system = designs.find(({ experiment }) => experiment)?.experiment?.system;
   return designs.map(({ settings, experiment }) => {
     const assumesWrite = experiment === undefined || durabilityOf(experiment) !== 'fsync';
-    return { experiment: withFast(experimentOf({ settings, system, own: NO_FAULTS }), assumesWrite) };
+    // The phrases of an experiment are cached by its identity.
+    const known = cached(experiments, settings, () => new Map<string, Experiment>());
+    const create = () => withFast(experimentOf({ settings, system, own: NO_FAULTS }), assumesWrite);
+    return { experiment: cached(known, [system, assumesWrite].join(), create) };
   });
 }
 
@@ -60,15 +66,14 @@ export function differencesBeside(
 ): (readonly string[])[] {
   const software = nameResults(asTested(designs), [...UNLABELLED, ...HARDWARE]).labels;
   const whole = differencesOf(designs);
+  const byHardware = new Map<string, string[]>();
   return designs.map((design, at) => {
+    const { settings } = design;
     const own = software[at] ?? [];
-    const onHardware = {
-      ...withSoftware(current, design.settings),
-      nodeTimeouts: design.settings.nodeTimeouts,
-    };
-    const hardware = sameDesign(design.settings, onHardware)
-      ? []
-      : changesTo(design, { ...design, settings: onHardware });
+    const hardware = cached(byHardware, rivalsKey(settings), () => {
+      const onCurrent = { ...withSoftware(current, settings), nodeTimeouts: settings.nodeTimeouts };
+      return changesTo(design, { ...design, settings: onCurrent });
+    });
     // A usual value such as "no PreVote" is named only if the label would be empty without it.
     return hardware.length === 0
       ? own

@@ -1,10 +1,11 @@
 import { duration, inSeries, rangeInWords } from '../basics/format';
+import { groupBy } from '../basics/groupBy';
 import { same } from '../basics/same';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import { predictedWrite } from '../experiment/chargedWrites';
 import { serversInWords } from '../predict/improvement';
 import { chosenRange, exceedsBeyondChance, judgeRanges, type JudgedRange } from '../predict/measuredRanges';
-import { areRivals } from './design';
+import { rivalsKey } from './design';
 import { changesTo, type Labelled } from './designNames';
 import { costsOf, splitsAgainst } from './rangeVerdictWords';
 
@@ -22,11 +23,8 @@ const MOST_NAMED = 2;
 export function hardwareInWords(own: JudgedDesign, others: readonly JudgedDesign[]): string {
   if (own.p99.value === Infinity || hasNodeTimeouts(own.settings)) return '';
   const plain = others.filter(({ settings }) => !hasNodeTimeouts(settings));
-  const rivalsOf = ({ settings }: JudgedDesign) =>
-    plain.filter((other) => areRivals(other.settings, settings));
-  return plain
-    .filter((design) => rivalsOf(design)[0] === design)
-    .flatMap((design) => chosenRange(judgeRanges(rivalsOf(design))) ?? [])
+  return [...groupBy(plain, ({ settings }) => rivalsKey(settings)).values()]
+    .flatMap((rivals) => chosenRange(judgeRanges(rivals)) ?? [])
     .filter((best, at) => at === 0 || gainsOf(best, own).length > 0)
     .slice(0, MOST_NAMED)
     .map((best) => sentenceOn(best, own))

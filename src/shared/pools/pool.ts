@@ -1,3 +1,4 @@
+import { cached } from '../basics/cache';
 import { groupBy } from '../basics/groupBy';
 import { asRun } from '../experiment/chargedWrites';
 import type { PooledTrials } from '../results/runs/run';
@@ -86,7 +87,13 @@ export function leftOutInWords({ ids, independent, supersededIds, olderRuns = 0 
   ].filter((words) => words !== false);
 }
 
+const ways = new WeakMap<Result, string>();
+
 export function wayOf(result: Result): string {
+  return cached(ways, result, wayInWords);
+}
+
+function wayInWords(result: Result): string {
   const { experiment, elsewhere, systemVersion } = result;
   const unusual = [...beyondSetup(experiment), ...capThatMatters(result)];
   if (experiment.engine === 'simulation') return ['simulated', ...unusual].join(', ');

@@ -2,14 +2,13 @@ import { rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { medianOf } from '../delays/delayTail';
 import { predictedWrite } from '../experiment/chargedWrites';
-import { statementOf } from '../experiment/liveSettings';
 import { timeoutsOf } from '../predict/advice';
 import { measuredFigures, type JudgedRange, type RangesVerdict } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
 import type { Forecast } from '../predict/forecast';
 import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
-import { designKey } from './design';
+import { designKey, designOf } from './design';
 import { differencesOf } from './designNames';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
@@ -77,7 +76,7 @@ export function rangeRows(
 ): (RangeRow & { readonly settings: ClusterSettings; readonly measured: Pool | null })[] {
   const all = [
     ...unmeasured.map((settings) => ({ settings, pool: null })),
-    ...pools.map((pool) => ({ settings: statementOf(pool.experiment), pool })),
+    ...pools.map((pool) => ({ settings: designOf(pool), pool })),
   ].sort((a, b) => byDesign(a.settings, b.settings));
   const differences = differencesOf(
     all.map(({ settings, pool }) => ({ settings, experiment: pool?.experiment })),

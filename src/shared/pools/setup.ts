@@ -3,6 +3,7 @@ import { machineSettingsOf } from '../cluster/machineSettings';
 import type { ClusterSettings } from '../cluster/settings';
 import { statedTraits } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
+import { sitesOf } from '../delays/places';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { asExperimentFields, simulationOf, statementOf } from '../experiment/liveSettings';
@@ -62,13 +63,15 @@ export function beyondSetup(experiment: Experiment): string[] {
 
 const keys = new WeakMap<Setup, string>();
 
-/** Returns a canonical key for a setup that ignores list order and how "off" is written (omitted, null, 0, false). */
+/** Returns a canonical key for a setup. It ignores list order, and how sites and "off" (omitted, null, 0, false) are written. */
 export function setupKey(setup: Setup): string {
   return cached(keys, setup, () => {
     const active = Object.entries(setup.settings).filter(([, value]) => Boolean(value) && value !== 'even');
+    const { places, nodes } = setup.settings;
     // A write rate of 0 differs from an assumed one, and a trait that is off from an unstated one.
     const settings = {
       ...Object.fromEntries(active),
+      ...(places && { places: { ...places, sites: sitesOf(places, nodes) } }),
       ...machineSettingsOf(setup.settings),
       ...statedTraits(setup.settings),
     };

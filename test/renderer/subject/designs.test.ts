@@ -88,6 +88,13 @@ it('a verdict on other switches does not pass for one on the current design', as
   expect(names()).toHaveLength(3);
 });
 
+it('nor does it after a few trials of the current design', async () => {
+  const few = storedRun(300, 1, 20, null, { seed: 2, checkQuorum: true });
+  few.summary.downtimeIntervals.p99 = { low: null, high: null };
+  await live([plain, storedRun(500, 12, 1000, 455), few], { checkQuorum: true });
+  expect(verdict()).toMatch(/^Keep 150–300 ms/);
+});
+
 it('a verdict that drops CheckQuorum says that crashes do not show its benefit', async () => {
   const guarded = storedRun(300, 58, 1000, 700, { seed: 2, checkQuorum: true });
   await live([plain, guarded], { checkQuorum: true });

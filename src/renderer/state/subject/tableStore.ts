@@ -1,9 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { statementOf } from '../../../shared/experiment/liveSettings';
 import { RECOMMENDED_COLOUR, type ColourName } from '../../../shared/figures/look';
-import { designKey } from '../../../shared/pools/design';
+import { designKey, designOf } from '../../../shared/pools/design';
 import type { Pool } from '../../../shared/pools/pool';
 import { beyondSetup, setupKey } from '../../../shared/pools/setup';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
@@ -58,7 +57,7 @@ export const useTableStore = defineStore('table', () => {
 
   const colours = computed<RangeColours>((last = new Map<string, ColourName>()) => {
     // The oldest designs come first, so that a reloaded window gives most of them the same colours.
-    const measured = ranges.pools.toReversed().map(({ experiment }) => statementOf(experiment));
+    const measured = ranges.pools.toReversed().map(designOf);
     const all = [...measured, tuning.healthy.settings, ...bare.value.map(({ settings }) => settings)];
     return rangeColours(last, all.map(designKey));
   });

@@ -86,9 +86,7 @@ export function judge(evidence: Evidence): Judgement {
   const judged = judgedDesigns(compared, evidence);
   // Stored runs arrive before the first prediction, which can overturn their verdict.
   const isEarly = isPending && recommended === null;
-  // A verdict that leaves out the current switches would pass for one on them.
-  const coversCurrent = judged.some(({ settings }) => sameCurve(settings, current));
-  const measured = isEarly || !coversCurrent ? null : bestMeasured(judged);
+  const measured = isEarly ? null : verdictCovering(current, judged);
   const preferredIds = [recommended, current].map((settings) => poolOf(settings, compared)?.id);
   const chosen = measured === null ? undefined : chosenRange(measured, preferredIds);
   const predictedP50Ms = chosen?.id === preferredIds[0] ? evidence.recommendedP50Ms : null;
@@ -133,6 +131,16 @@ interface Known {
   readonly measured: RangesVerdict<JudgedDesign> | null;
   readonly chosen: JudgedDesign | undefined;
   readonly isConfirmed: boolean;
+}
+
+/** Returns the verdict on designs, unless none of those that it judges has the current switches, for which it would pass. */
+function verdictCovering(
+  current: ClusterSettings,
+  judged: readonly JudgedDesign[],
+): RangesVerdict<JudgedDesign> | null {
+  const verdict = bestMeasured(judged);
+  const named = verdict === null ? [] : [...verdict.best, ...verdict.losers.map(({ range }) => range)];
+  return named.some(({ settings }) => sameCurve(settings, current)) ? verdict : null;
 }
 
 /** Returns the pools with their figures, or none until the stability of all is known. */
