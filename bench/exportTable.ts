@@ -82,7 +82,7 @@ async function byApp(profile: string, cluster: Partial<ClusterSettings>, path: s
     }, path);
     const page = await app.firstWindow();
     await page
-      .locator('table.ranges tbody button')
+      .locator('table.ranges tbody tr:not(.predicted) button')
       .nth(RANGES.length - 1)
       .waitFor();
     const pressedMs = Date.now();

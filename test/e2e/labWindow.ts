@@ -47,7 +47,7 @@ export class LabWindow {
 
   /** The measured rows of the table of ranges. */
   get ranges(): Locator {
-    return this.field('Ranges').locator('tbody').getByRole('button');
+    return this.field('Ranges').locator('tbody tr:not(.predicted)').getByRole('button');
   }
 
   /** The large figure of the answer, if it is measured. */

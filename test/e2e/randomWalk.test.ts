@@ -105,13 +105,17 @@ class Walk {
       if (this.listed.length === 0) return;
       const run = this.pick(this.listed);
       await this.rowOf(run).getByRole('button').press('Enter');
+      if (run.nodes === this.setup.nodes) this.retuned(run.maxMs);
+      else {
+        this.undoSteps.push(this.setup);
+        this.setup = run;
+      }
       if (this.setup.fault === null) {
         await expect
           .poll(() => this.rowOf(run).getByRole('button').getAttribute('aria-pressed'))
           .toBe('true');
         expect(runIdsOf(await this.window.exportTrials())).toContain(run.runId);
       }
-      this.retuned(run.maxMs);
     },
     reload: async () => {
       await this.window.page.reload();
@@ -184,11 +188,14 @@ class Walk {
   }
 
   private get listed(): Walk['runs'] {
-    return this.runs.filter((run) => run.nodes === this.setup.nodes && run.fault === null);
+    return this.runs.filter((run) => run.fault === null);
   }
 
-  private rowOf({ maxMs }: Setup): Locator {
-    return this.window.field('Ranges').getByRole('row', { name: `150–${maxMs} ms` });
+  private rowOf({ maxMs, nodes }: Setup): Locator {
+    const has = this.window.page.getByRole('button', {
+      name: new RegExp(`^150–${maxMs} ms(, ${nodes} nodes)?$`),
+    });
+    return this.window.field('Ranges').locator('tbody tr:not(.predicted)', { has });
   }
 
   /** Exports, and compares the file with the setup and with the charts. */
