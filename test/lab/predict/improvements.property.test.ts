@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { serverIds } from '../../../src/shared/basics/ids';
+import { sitesOf } from '../../../src/shared/delays/places';
 import { TAIL_SHARE } from '../../../src/shared/results/rangeRule';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
 import { randomCluster } from './randomClusters';
@@ -24,9 +25,16 @@ const WITH_OFFERS = [
 /** Removes what makes a cluster immune to every change, or leaves it without a recommendation. */
 const open = (flags) => flags.replaceAll(/--(pre-vote|lease-reads|node-timeout \S+)/g, '');
 
+/** Lists the site of every node, including those that a change adds. */
+function withSites(text, change) {
+  if (!change?.sites) return text;
+  return [...sitesOf({ sites: text.split('+') }, change.nodes - change.added), ...change.sites].join('+');
+}
+
 function flagsWith(flags, { minMs, maxMs, heartbeatMs }, change?) {
   const changed = {
     'pre-vote': '--pre-vote',
+    'no-blocking-writes': '--no-blocking-writes',
     voter: `--nodes ${change?.nodes}`,
     disk: `--persist ${change?.writeMs}`,
   };
@@ -37,7 +45,9 @@ function flagsWith(flags, { minMs, maxMs, heartbeatMs }, change?) {
   ];
   const kept = added.reduce(
     (rest, flag) => rest.replace(new RegExp(`${flag.split(' ')[0] || '--none'} \\S+`), ''),
-    flags,
+    flags
+      .replace('--blocking-writes', (flag) => (change?.kind === 'no-blocking-writes' ? '' : flag))
+      .replace(/(?<=--places )[^@ ]+/, (sites) => withSites(sites, change)),
   );
   const write = /--persist|--durability/.test(flags) ? '' : '--persist 1';
   return [kept, write, ...added].join(' ');

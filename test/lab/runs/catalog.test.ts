@@ -51,10 +51,10 @@ it('a new list shows the labels, damage, deletions and runs of other processes',
   expect([await find('', 'trials'), await find('rack')]).toEqual([[tagged, added, cut], [tagged]]);
 });
 
-it('Live gets the 20 newest usable runs of each range of its cluster, and says how many are left out', async () => {
+it('Live gets the 20 newest usable runs of each design on its network, and says how many are left out', async () => {
   const ids = Array.from({ length: 24 }, (_, number) => copyRun(folder, number));
-  const otherRange = copyRun(folder, 30, { electionTimeoutMaxMs: 9000 });
-  copyRun(folder, 31, { preVote: true });
+  const otherRange = copyRun(folder, 30, { electionTimeoutMaxMs: 9000, preVote: true });
+  copyRun(folder, 31, { loss: 0.01 });
   rmSync(join(folder, ids[0], 'trials.csv'));
   const { clusters } = await catalog.list();
   expect(clusters).toHaveLength(2);
