@@ -25,6 +25,7 @@ import { namesIn, RUN_FILES } from '../runs/folder';
 import { stateOfRun } from '../runs/damage';
 import { loadRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
+import { isBeingWritten } from '../runs/resultLock';
 import { moveToTrash, takeFromTrash } from '../runs/trash';
 import { formatJson } from '../runs/jsonFile';
 import { countsOf } from '../../shared/results/stopRule';
@@ -68,7 +69,7 @@ export async function sweepInfo(sweepsFolder: string, sweepId: string): Promise<
   return { ...state, name, tags, note, pinned };
 }
 
-/** Reads a sweep's saved progress, or recounts it from the cells if it is missing or trials have been lost. */
+/** Reads a sweep's saved progress, or recounts it from the cells if it is missing or out of date. */
 async function stateOfSweep(
   sweepsFolder: string,
   sweepId: string,
@@ -77,9 +78,8 @@ async function stateOfSweep(
   const { name, startedAt, sweep } = file;
   const folder = sweepFolderOf(sweepsFolder, sweepId);
   const stand = await readStand(folder);
-  const bytes = stand?.trialsBytes;
-  const isWhole = stand !== null && (bytes === undefined || bytes === (await bytesOfTrials(folder)));
-  const { complete, cellsDone, trialsDone } = isWhole ? stand : await countSweep(sweepsFolder, sweepId);
+  const { complete, cellsDone, trialsDone } =
+    stand !== null && (await isCurrent(stand, folder)) ? stand : await countSweep(sweepsFolder, sweepId);
   const were = stand?.trialsDone ?? trialsDone;
   return {
     sweepId,
@@ -94,6 +94,12 @@ async function stateOfSweep(
     trialsDone,
     damage: trialsDone < were ? lostTrials(trialsDone, were) : null,
   };
+}
+
+/** Whether saved progress can be listed. After a crash it lags behind for good, and in a running sweep only briefly. */
+async function isCurrent({ complete, trialsBytes }: SweepStand, folder: string): Promise<boolean> {
+  if (trialsBytes !== undefined) return trialsBytes === (await bytesOfTrials(folder));
+  return complete || isBeingWritten(folder);
 }
 
 /** Updates a sweep's name, tags, note and pin. @throws LabError `no-such-run`, `io` */

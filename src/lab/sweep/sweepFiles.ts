@@ -55,7 +55,7 @@ const sweepStandSchema = z.object({
   trialsDone: z.int(),
   /** Failed cells, each with the reason it cannot run trials. */
   problems: z.array(z.object({ cell: z.int(), problem: z.string() })),
-  /** Total size of all cells' trials.csv files at completion. Missing for incomplete sweeps and older versions. */
+  /** Total size of all cells' trials.csv files when the sweep ended or stopped. Missing after a crash. */
   trialsBytes: z.int().optional(),
   /** Stalls measured across all cells. Present only if built-in nodes were measured on this machine. */
   stalls: measuredStallsSchema.optional(),

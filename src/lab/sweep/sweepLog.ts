@@ -255,7 +255,7 @@ export class SweepLog {
   }
 
   /** Saves the sweep's progress to progress.json and its results to cells.csv. */
-  async checkpoint(): Promise<void> {
+  async checkpoint(isLast = this.isComplete): Promise<void> {
     this.#checkpointMs = monotonicMs();
     this.#applyStalls();
     const unsaved = this.#cells.reduce((sum, { folder }) => sum + folder.unsaved, 0);
@@ -268,7 +268,7 @@ export class SweepLog {
       problems: this.#cells.flatMap(({ cell, log: { problem } }) =>
         problem === null ? [] : [{ cell, problem }],
       ),
-      ...(this.isComplete && { trialsBytes: await bytesOfTrials(this.folder) }),
+      ...(isLast && { trialsBytes: await bytesOfTrials(this.folder) }),
       stalls: this.#savedStalls,
     };
     const rows = this.#cells.map((cell) => ({ ...cell, ...this.cell(cell.cell) }));
@@ -294,7 +294,7 @@ export class SweepLog {
       for (const { log, folder } of this.#cells) {
         if (!log.done && log.trials > 0) await folder.writeSummary(log.summary(folder.path));
       }
-      await this.checkpoint();
+      await this.checkpoint(true);
       await this.held.catchUp('Close it there, and then resume or export the sweep.');
       this.#state = state;
       this.#problem = problem;

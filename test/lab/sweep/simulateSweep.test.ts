@@ -108,6 +108,16 @@ describe('a simulated sweep', () => {
     expect(await bytesOf(whole.folder)).toEqual(expected);
   });
 
+  it('is listed with the trials that it stored after its last checkpoint, if it crashed', async () => {
+    const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
+    const progress = join(log.folder, 'progress.json');
+    const first = await readFile(progress);
+    await runSweep(log, { spawner: NO_NODES, signal: NEVER });
+    await writeFile(progress, first);
+    await rm(join(log.folder, 'cells', 'cell-0001', 'summary.json'));
+    expect(await listSweeps(folder)).toMatchObject([{ trialsDone: log.data.trialsDone, damage: null }]);
+  });
+
   it('is still listed after losing trials or its sweep.json', async () => {
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
     await runSweep(log, { spawner: NO_NODES, signal: NEVER });
