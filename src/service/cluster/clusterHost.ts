@@ -20,16 +20,20 @@ export interface ClusterBackend<C> {
   act(cluster: C, action: Action): Promise<void>;
 }
 
+/** The user's cluster, as far as a new one can take it over. */
+interface UsualCluster {
+  readonly wanted: WantedCluster;
+  readonly faults: readonly Action[];
+}
+
 const nothingToGiveBack = (): Promise<void> => Promise.resolve();
 
 /** Owns the single live cluster, and serialises concurrent requests to start or stop it. */
 export class ClusterHost<C extends LiveCluster> {
   readonly measured: MeasuredClusters;
   private current: WatchedCluster<C> | null = null;
-  /**
-   * While a scenario's cluster is live, the settings of the cluster it replaced (`wanted` is null if none); else null.
-   */
-  private before: { readonly wanted: WantedCluster | null } | null = null;
+  /** While a scenario's cluster is live, the cluster it replaced (`usual` is null if none); else null. */
+  private before: { readonly usual: UsualCluster | null } | null = null;
   private readonly queue = new SerialQueue();
   private readonly changes = new Set<Promise<unknown>>();
   private pendingStarts = 0;
@@ -93,9 +97,9 @@ export class ClusterHost<C extends LiveCluster> {
     await this.countAsStart(async () => this.replace(await this.backend.prepareCluster(wanted), null));
   }
 
-  /** Replaces the live cluster with a scenario's cluster, remembering the previous settings for `endScenario`. */
+  /** Replaces the live cluster with a scenario's cluster, remembering the previous one for `endScenario`. */
   async launchForScenario(start: () => Promise<StartedCluster<C>>): Promise<void> {
-    await this.countAsStart(() => this.replace(start, { wanted: this.usual }));
+    await this.countAsStart(() => this.replace(start, { usual: this.usual }));
   }
 
   private async countAsStart(work: () => Promise<void>): Promise<void> {
@@ -107,17 +111,27 @@ export class ClusterHost<C extends LiveCluster> {
     }
   }
 
-  /** Stops the scenario's cluster and starts a cluster with the previous settings, if there was one. */
+  /** Stops the scenario's cluster and starts a cluster with the previous settings and faults, if there was one. */
   async endScenario(): Promise<void> {
     const { usual } = this;
     if (usual === null) await this.end();
-    else await this.launch(usual);
+    else await this.restore(usual);
   }
 
-  /** Settings of the user's cluster, even while a scenario has replaced it; null if there is no such cluster. */
-  private get usual(): WantedCluster | null {
-    if (this.before !== null) return this.before.wanted;
-    return this.cluster === null ? null : { ...this.cluster.settings, system: this.cluster.system };
+  private async restore({ wanted, faults }: UsualCluster): Promise<void> {
+    await this.launch(wanted);
+    await this.change(async (cluster) => {
+      for (const fault of faults) await this.backend.act(cluster, fault);
+      this.elections.reset();
+    });
+  }
+
+  /** The user's cluster, even while a scenario has replaced it; null if there is no such cluster. */
+  private get usual(): UsualCluster | null {
+    if (this.before !== null) return this.before.usual;
+    if (this.cluster === null) return null;
+    const { settings, system } = this.cluster;
+    return { wanted: { ...settings, system }, faults: actionsFor(ownConditionsOf(this.cluster.snapshot())) };
   }
 
   private async replace(start: () => Promise<StartedCluster<C>>, before: typeof this.before): Promise<void> {
@@ -180,19 +194,11 @@ export class ClusterHost<C extends LiveCluster> {
     await this.queue.drained();
     if (this.cluster === null) return nothingToGiveBack;
     const { usual } = this;
-    const faults = this.before === null ? actionsFor(ownConditionsOf(this.cluster.snapshot())) : [];
     this.windows.note(
       `The live cluster stops because ${processes} need the whole machine; it restarts afterwards`,
     );
     await this.end();
-    if (usual === null) return nothingToGiveBack;
-    return async () => {
-      await this.launch(usual);
-      await this.change(async (cluster) => {
-        for (const fault of faults) await this.backend.act(cluster, fault);
-        this.elections.reset();
-      });
-    };
+    return usual === null ? nothingToGiveBack : () => this.restore(usual);
   }
 
   private async endCurrent(): Promise<void> {

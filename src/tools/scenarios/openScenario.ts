@@ -32,7 +32,7 @@ export interface ScenarioBackend<C> {
 interface Host<C> {
   /** Stops the running cluster and replaces it with the one that `start` creates. */
   launchForScenario(start: () => Promise<StartedCluster<C>>): Promise<void>;
-  /** Stops the scenario's cluster and starts a new one with the settings of the previous cluster. */
+  /** Stops the scenario's cluster and starts a new one with the settings and faults of the previous cluster. */
   endScenario(): Promise<void>;
 }
 

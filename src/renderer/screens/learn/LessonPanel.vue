@@ -66,7 +66,7 @@ function releaseButton({ target, detail }: MouseEvent): void {
         :icon="ArrowLeft"
         look="quiet"
         small
-        tip="Ends this cluster and restores the one on the Live screen. Your progress is saved."
+        tip="Starts a cluster with your settings and faults from Live, and a new log. Your progress is saved."
         @click="scenarios.leave()"
       >
         Leave

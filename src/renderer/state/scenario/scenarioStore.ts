@@ -70,7 +70,7 @@ export const useScenarioStore = defineStore('scenario', () => {
 
   async function open(choice: ScenarioChoice): Promise<void> {
     const reason =
-      'A scenario runs on its own cluster. A new one with the current settings starts when you leave it.';
+      'A scenario runs on its own cluster. A new one with the current settings and faults starts when you leave it.';
     if (progress.value === null && replacement.atStake !== null && !(await replacement.allow(reason))) return;
     problem.value = null;
     await start(async () => {
@@ -170,10 +170,12 @@ export const useScenarioStore = defineStore('scenario', () => {
   const takeOver = (timersRun = true): Promise<void> => call((api) => api.takeOverScenario(timersRun));
   const handBack = (): Promise<void> => call((api) => api.handBackScenario());
 
-  /** Closes the scenario and restarts a cluster with the previous settings. */
+  /** Closes the scenario and starts a cluster with the previous settings and faults. */
   async function leave(): Promise<void> {
     playing.value = false;
-    await call((api) => api.leaveScenario());
+    showPresent();
+    if (await lab.attempt((api) => api.leaveScenario()))
+      toasts.done('Live has your settings and faults again. Its log and terms start from the beginning.');
   }
 
   watch(stage, (now) => {
