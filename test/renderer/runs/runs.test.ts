@@ -39,6 +39,30 @@ describe('stored runs', () => {
     expect(opened().text()).toContain('No runs match your search');
   });
 
+  it('can be chosen by a tag with a space', async () => {
+    const { lab, button } = await twoRuns();
+    Object.assign(lab.runs[1]!, { tags: ['slow disk'] });
+    await click(button('Refresh'));
+    await click(button('Tags'));
+    await click(button(/^slow disk/));
+    expect([names(), button(/^slow disk/).getAttribute('aria-checked')]).toEqual([['Wide'], 'true']);
+    await click(button(/^slow disk/));
+    expect(names()).toHaveLength(2);
+  });
+
+  it('are deleted with their row’s bin, which asks first if the run is pinned', async () => {
+    const { lab, button, text } = await twoRuns();
+    await click(button('Pin Wide'));
+    await click(button('Delete Wide'));
+    expect(text()).toContain('Delete a pinned run?');
+    await click(button('Cancel'));
+    await click(button('Delete Narrow'));
+    expect(lab.runs.map(({ name }) => name)).toEqual(['Wide']);
+    await click(button('Delete Wide'));
+    await click(document.querySelector('[role="dialog"] footer')!.lastElementChild!);
+    expect(lab.runs).toEqual([]);
+  });
+
   it('show a renamed folder, and open by its address even if it is named like a comparison', async () => {
     const { lab, button } = await twoRuns();
     lab.runs[0] = { ...lab.runs[0]!, runId: 'compare' };

@@ -4,12 +4,10 @@ import { computed, ref } from 'vue';
 import { count } from '../../basics/format';
 import { useRunsStore } from '../../state/runs/runsStore';
 import { useRunTableStore } from '../../state/runs/runTableStore';
+import PinnedDialog from '../../widgets/labels/PinnedDialog.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
-import UiDialog from '../../widgets/ui/UiDialog.vue';
 
 /** The button that deletes the selected runs. It asks first if any of them is pinned. */
-const MOST_NAMED = 5;
-
 const runs = useRunsStore();
 const table = useRunTableStore();
 const state = ref<'idle' | 'asking' | 'busy'>('idle');
@@ -48,32 +46,17 @@ async function remove(runIds: readonly string[]): Promise<void> {
   >
     <slot />
   </UiButton>
-  <UiDialog
-    :open="state === 'asking'"
-    :title="pinned.length === 1 ? 'Delete a pinned run?' : `Delete ${count(pinned.length)} pinned runs?`"
-    about="Deleted runs stay in the trash for at least a week."
-    @update:open="state = 'idle'"
+  <PinnedDialog
+    v-if="state === 'asking'"
+    kind="run"
+    :names="pinned.map(({ name }) => name)"
+    @cancel="state = 'idle'"
   >
-    <ul>
-      <li v-for="{ runId, name } in pinned.slice(0, MOST_NAMED)" :key="runId" class="truncate" :title="name">
-        {{ name }}
-      </li>
-      <li v-if="pinned.length > MOST_NAMED" class="soft">and {{ count(pinned.length - MOST_NAMED) }} more</li>
-    </ul>
-    <footer>
-      <button type="button" class="button" @click="state = 'idle'">Cancel</button>
-      <button type="button" class="button" @click="remove([...table.chosen])">
-        {{ table.chosen.size === 1 ? 'Delete' : 'Delete all' }}
-      </button>
-      <button v-if="unpinnedIds.length > 0" type="button" class="button primary" @click="remove(unpinnedIds)">
-        Delete {{ count(unpinnedIds.length) }} unpinned
-      </button>
-    </footer>
-  </UiDialog>
+    <button type="button" class="button" @click="remove([...table.chosen])">
+      {{ table.chosen.size === 1 ? 'Delete' : 'Delete all' }}
+    </button>
+    <button v-if="unpinnedIds.length > 0" type="button" class="button primary" @click="remove(unpinnedIds)">
+      Delete {{ count(unpinnedIds.length) }} unpinned
+    </button>
+  </PinnedDialog>
 </template>
-
-<style scoped>
-ul {
-  margin: 12px 0;
-}
-</style>

@@ -13,11 +13,14 @@ const store = useRunTableStore();
 const tags = computed(() => runs.listing?.tags ?? []);
 
 const words = computed(() => store.query.split(/\s+/).filter((word) => word !== ''));
-const chosen = computed(() => tags.value.filter(({ tag }) => words.value.includes(tag)));
+/** A search takes a dash for a space, which keeps a tag one word of the query. */
+const wordOf = (tag: string): string => tag.replaceAll(/\s+/g, '-');
+const isChosen = (tag: string): boolean => words.value.includes(wordOf(tag));
+const chosen = computed(() => tags.value.filter(({ tag }) => isChosen(tag)));
 
 function choose(tag: string, on: boolean): void {
-  const others = words.value.filter((word) => word !== tag);
-  store.query = (on ? [...others, tag] : others).join(' ');
+  const others = words.value.filter((word) => word !== wordOf(tag));
+  store.query = (on ? [...others, wordOf(tag)] : others).join(' ');
 }
 </script>
 
@@ -34,7 +37,7 @@ function choose(tag: string, on: boolean): void {
       v-for="{ tag, runs: having } in tags"
       :key="tag"
       class="menu-item"
-      :model-value="words.includes(tag)"
+      :model-value="isChosen(tag)"
       @update:model-value="choose(tag, $event === true)"
       @select.prevent
     >
