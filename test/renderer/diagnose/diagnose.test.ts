@@ -71,7 +71,7 @@ describe('the files to diagnose', () => {
   });
 
   it('are diagnosed again with the configuration and the number of nodes that the user enters', async () => {
-    const { lab } = await diagnosed(STALLS);
+    const { lab, button, text } = await diagnosed(STALLS);
     const config = document.querySelector<HTMLTextAreaElement>('.cluster textarea')!;
     config.value = '--election-timeout=5000';
     for (const event of ['input', 'blur']) config.dispatchEvent(new Event(event));
@@ -79,6 +79,10 @@ describe('the files to diagnose', () => {
     await eventually(() => {
       expect(lab.diagnosis.requests.at(-1)).toEqual({ files: ['all.log'], present: config.value, nodes: 5 });
     });
+    await click(button('Remove all.log'));
+    expect(text()).toContain('What you entered about the cluster is removed with its logs.');
+    await useDiagnosisStore().paste('other logs');
+    expect(lab.diagnosis.requests.at(-1)).toEqual({ files: ['pasted-1'] });
   });
 
   it('are not accepted while a dialog is open', async () => {

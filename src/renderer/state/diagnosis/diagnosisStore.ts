@@ -100,11 +100,14 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
 
   async function remove(name: string): Promise<void> {
     files.value = files.value.filter((file) => file.name !== name);
-    if (files.value.length === 0) end({ state: 'empty' });
+    if (files.value.length === 0) clear();
     else await read();
   }
 
+  /** The configuration and the node count belong to the logs, and have no fields without them. */
   function clear(): void {
+    if (present.value.trim() !== '' || nodes.value !== null)
+      toasts.done('What you entered about the cluster is removed with its logs.');
     [files.value, present.value, nodes.value] = [[], '', null];
     end({ state: 'empty' });
   }
