@@ -3,18 +3,20 @@ import { createApp, nextTick } from 'vue';
 import { afterEach, beforeEach, vi } from 'vitest';
 import App from '../../src/renderer/App.vue';
 import { useLabStore } from '../../src/renderer/state/cluster/labStore';
+import { typingFields } from '../../src/renderer/state/view/typedText';
 import { useViewStore, type Screen } from '../../src/renderer/state/view/viewStore';
 import { FakeLab, type FakeOptions } from './fakeLab';
 
 /**
- * Supplies what happy-dom lacks: a size for every element and a canvas to draw on. Also resets the address and the
- * storage, which an earlier test may have changed.
+ * Supplies what happy-dom lacks: a size for every element and a canvas to draw on. Also resets the address, the
+ * storage and the list of fields, which an earlier test may have changed.
  */
 export function stubBrowser(): void {
   // A spy records the elements that called it, and each element keeps its whole window in memory.
   vi.clearAllMocks();
   history.replaceState(null, '', '/');
   localStorage.clear();
+  typingFields.clear();
   vi.stubGlobal(
     'ResizeObserver',
     class {
@@ -64,6 +66,8 @@ function context(canvas: HTMLCanvasElement): object {
 interface WindowOptions extends FakeOptions {
   /** The first screen. The default, Live, takes the longest to mount. */
   readonly screen?: Screen;
+  /** The lab of an earlier window, as after a reload. */
+  readonly lab?: FakeLab;
 }
 
 export interface OpenWindow {
@@ -100,9 +104,13 @@ function mountApp(pinia: Pinia): OpenWindow['window'] {
 }
 
 /** The whole window on a fake lab. */
-export async function openWindow({ screen, ...options }: WindowOptions = {}): Promise<OpenWindow> {
+export async function openWindow({
+  screen,
+  lab: earlier,
+  ...options
+}: WindowOptions = {}): Promise<OpenWindow> {
   if (screen !== undefined) history.replaceState(null, '', `#/${screen}`);
-  const lab = new FakeLab(options);
+  const lab = earlier ?? new FakeLab(options);
   const pinia = createPinia();
   useLabStore(pinia).connect(lab.connect);
   const window = mountApp(pinia);

@@ -14,6 +14,8 @@ export interface LabAction {
   readonly icon: Component;
   /** Whether the action repeats while its key is held down. */
   readonly repeats?: boolean;
+  /** Whether the action runs despite invalid text in a field, as all of the group View do. */
+  readonly ignoresFields?: boolean;
   /** Returns the reason why the action is unavailable now, or null if it can run. */
   blocked(): string | null;
   run(): void;
@@ -25,7 +27,7 @@ export interface LabAction {
  */
 export function perform(action: LabAction): void {
   const { isApplied, problem } = applyTypedText();
-  if (action.group === 'View') runUnlessBlocked(action);
+  if (action.group === 'View' || action.ignoresFields === true) runUnlessBlocked(action);
   else if (problem !== null) useToastStore().problem(problem);
   else if (isApplied) void runAfterEdit(action);
   else runUnlessBlocked(action);

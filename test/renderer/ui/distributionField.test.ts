@@ -1,6 +1,7 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { flushPromises, mount } from '@vue/test-utils';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { useToastStore } from '../../../src/renderer/state/view/toastStore';
 import DistributionField from '../../../src/renderer/widgets/ui/DistributionField.vue';
 import type { Distribution } from '../../../src/shared/delays/distribution';
 
@@ -40,13 +41,13 @@ describe('a delay field', () => {
     expect(input.element.value).toBe('4');
   });
 
-  it('marks invalid text, explains what is allowed, and reverts on blur', async () => {
+  it('marks invalid text, explains what is allowed, and keeps it on blur', async () => {
     const { input, told } = field({ kind: 'fixed', ms: 15 });
     await input.setValue('fast');
     expect(input.attributes('aria-invalid')).toBe('true');
     expect(input.attributes('aria-description')).toContain('"fast" is not a delay');
     await input.trigger('blur');
-    expect(input.element.value).toBe('15');
+    expect(input.element.value).toBe('fast');
     expect(told()).toBeUndefined();
   });
 
@@ -67,9 +68,9 @@ describe('a delay field', () => {
   });
 
   it('reports an invalid file with its name and line, and keeps its value', async () => {
-    const { input, told, choose } = field({ kind: 'fixed', ms: 15 });
+    const { told, choose } = field({ kind: 'fixed', ms: 15 });
     await choose('mine.csv', '0.4\nquick\n');
-    expect(input.attributes('aria-description')).toContain('mine.csv: Line 2 has "quick"');
+    expect(useToastStore().toasts[0]?.text).toContain('mine.csv: Line 2 has "quick"');
     expect(told()).toBeUndefined();
   });
 

@@ -1,6 +1,8 @@
 import { mount } from '@vue/test-utils';
-import { describe, expect, it } from 'vitest';
+import { createPinia, setActivePinia } from 'pinia';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { defineComponent } from 'vue';
+import { useToastStore } from '../../../src/renderer/state/view/toastStore';
 import NumberField from '../../../src/renderer/widgets/ui/NumberField.vue';
 
 const UiTip = defineComponent({
@@ -28,6 +30,8 @@ function field(modelValue: number, more: { whole?: boolean } = {}) {
   return { wrapper, input: wrapper.get<HTMLInputElement>('input'), told, tip };
 }
 
+beforeEach(() => void setActivePinia(createPinia()));
+
 describe('a number field', () => {
   it('shows three decimals, and keeps full precision if it is left unchanged', async () => {
     const { input, told } = field(100 / 3);
@@ -43,13 +47,17 @@ describe('a number field', () => {
     expect(told()).toBe(12.5);
   });
 
-  it('marks a value that is out of range, and reverts on blur', async () => {
+  it('marks a value that is out of range, and keeps it until Escape', async () => {
     const { input, told } = field(75);
     await input.setValue('0.1');
     expect(input.attributes('aria-invalid')).toBe('true');
     expect(input.attributes('aria-description')).toBe('Enter a number from 0.5 to 1000 ms.');
     await input.trigger('blur');
-    expect([input.element.value, told()]).toEqual(['75', undefined]);
+    expect([input.element.value, told()]).toEqual(['0.1', undefined]);
+    expect(useToastStore().toasts[0]?.text).toMatch(/^“0\.1” is not valid for “Heartbeat”\. Enter a number/);
+    expect(input.element.checkValidity()).toBe(false);
+    await input.trigger('keydown', { key: 'Escape' });
+    expect([input.element.value, input.element.checkValidity()]).toEqual(['75', true]);
   });
 
   it('is neither reset nor disabled while it has the focus', async () => {
@@ -78,7 +86,7 @@ describe('a number field', () => {
     await input.setValue('100.5');
     expect(input.attributes('aria-description')).toBe('Enter a whole number from 0.5 to 1000 ms.');
     await input.trigger('blur');
-    expect([input.element.value, told()]).toEqual(['100', undefined]);
+    expect([input.element.value, told()]).toEqual(['100.5', undefined]);
     await input.setValue('101');
     await input.trigger('blur');
     expect(told()).toBe(101);
@@ -91,6 +99,6 @@ describe('a number field', () => {
     await input.setValue('0.1');
     expect(tip()).toEqual({ text: 'Enter a number from 0.5 to 1000 ms.', held: true });
     await input.trigger('blur');
-    expect(tip()).toEqual({ text: 'How often.', held: false });
+    expect(tip()).toMatchObject({ held: false });
   });
 });

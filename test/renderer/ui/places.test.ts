@@ -61,9 +61,7 @@ describe('the Sites setting', () => {
     });
     load(readFileSync('test/fixtures/advise/disk/fio-usec.txt', 'utf8'));
     await eventually(() => {
-      expect(field('us-east – london').getAttribute('aria-description')).toMatch(
-        /^link\.txt: This is fio output/,
-      );
+      expect(document.body.textContent).toContain('link.txt: This is fio output');
     });
     expect(field('us-east – london').value).toBe('empirical:43/44');
   });

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { FileUp, X } from '@lucide/vue';
-import { computed, shallowRef } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import type { DelayRole } from '../../../shared/delays/delayFile';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import { pairFilesOf, withFile, type EnvironmentForm } from '../../state/advisor/environment';
@@ -26,11 +26,16 @@ const choice = computed(() => {
   return file !== null && form.value.files?.[file.role]?.readAs === file.readAs ? file : null;
 });
 
-const { problem, asking, load } = useDelayFile((file, role, parts) => {
-  checkMeasuredLoss(file.facts);
-  form.value = withFile(form.value, role, file);
-  if (parts) differing.value = { ...parts, role, readAs: file.readAs };
-});
+const problem = ref('');
+const { asking, load } = useDelayFile(
+  (file, role, parts) => {
+    checkMeasuredLoss(file.facts);
+    problem.value = '';
+    form.value = withFile(form.value, role, file);
+    if (parts) differing.value = { ...parts, role, readAs: file.readAs };
+  },
+  (text) => (problem.value = text),
+);
 </script>
 
 <template>

@@ -17,11 +17,7 @@ const name = useFieldText(
   () => props.labels.name,
   (text) => [props.labels.name, ''].includes(text.trim()) || save({ name: text.trim() }),
 );
-const tags = useFieldText(
-  () => props.labels.tags.join(', '),
-  takeTags,
-  (): string => tagsProblem.value,
-);
+const tags = useFieldText(() => props.labels.tags.join(', '), takeTags, problemOfTags);
 const note = useFieldText(
   () => props.labels.note,
   (text) => save({ note: text }),
@@ -32,26 +28,26 @@ function save(change: LabelChange): false {
   return false;
 }
 
-const wantedTags = computed(() =>
-  tags.text
+function tagsIn(text: string): string[] {
+  return text
     .split(',')
     .map((tag) => tag.trim())
-    .filter((tag) => tag !== ''),
-);
+    .filter((tag) => tag !== '');
+}
 
-/** Validation error for the typed tags, or '' if they are valid. */
-const tagsProblem = computed(() => {
-  const parsed = labelChangeSchema.safeParse({ tags: wantedTags.value });
+function problemOfTags(text: string): string {
+  const wanted = tagsIn(text);
+  const parsed = labelChangeSchema.safeParse({ tags: wanted });
   const issue = parsed.error?.issues[0];
   if (issue === undefined) return '';
-  const tag = wantedTags.value[Number(issue.path[1])];
-  return `${capitalised(issue.message)}: ${tag === undefined ? `you entered ${wantedTags.value.length}` : `“${tag}” has ${tag.length}`}.`;
-});
+  const tag = wanted[Number(issue.path[1])];
+  return `${capitalised(issue.message)}: ${tag === undefined ? `you entered ${wanted.length}` : `“${tag}” has ${tag.length}`}.`;
+}
+const tagsProblem = computed(() => problemOfTags(tags.text));
 const problemId = useId();
 
-function takeTags(): boolean {
-  if (tagsProblem.value !== '') return false;
-  const change = labelChangeSchema.parse({ tags: wantedTags.value });
+function takeTags(text: string): boolean {
+  const change = labelChangeSchema.parse({ tags: tagsIn(text) });
   return change.tags?.join() === props.labels.tags.join() || save(change);
 }
 

@@ -8,6 +8,7 @@ import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { MAX_TRIAL_MS } from '../../../shared/experiment/faultSchedule';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { isFirstClick, perform } from '../../actions/action';
+import { leavePopover } from '../../state/view/typedText';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useActions } from '../../actions/useActions';
@@ -98,7 +99,13 @@ function start(): void {
         <ChevronDown :size="14" aria-hidden="true" />
       </PopoverTrigger>
       <PopoverPortal>
-        <PopoverContent class="floating" align="end" :side-offset="6" :collision-padding="8">
+        <PopoverContent
+          class="floating"
+          align="end"
+          :side-offset="6"
+          :collision-padding="8"
+          @interact-outside="leavePopover"
+        >
           <form class="options" @submit.prevent="start">
             <div class="grid">
               <SelectField v-model="measurement.options.kind" label="Trial type" :options="kinds" />

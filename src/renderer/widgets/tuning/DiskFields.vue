@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue';
+import { computed } from 'vue';
 import { asSentence, threeDigits } from '../../../shared/basics/format';
 import { delayWithTail, medianOf, shownP99Ms, whyNoTail } from '../../../shared/delays/delayTail';
 import { delayInWords } from '../../../shared/delays/delayWords';
@@ -75,15 +75,11 @@ function p99Refusal(ms: number): string | null {
     : `The p99 cannot be below the median of ${medianMs.value} ms.`;
 }
 
-const { problem, asking, load } = useDelayFile((file, _, parts) => {
+const { asking, load } = useDelayFile((file, _, parts) => {
   const { writesPerSecond } = resolveInputs({ persist: file }, ASSUMED_CONDITIONS).conditions;
   const message = `${file.readAs}${rateRemark(writesPerSecond)}`;
   void tuning.change({ persist: file.delay, ...(writesPerSecond !== undefined && { writesPerSecond }) });
   toasts.done(message, parts && { label: 'Choose job', run: () => (asking.value = parts) });
-});
-watch(problem, (text) => {
-  if (text !== '') toasts.problem(text);
-  problem.value = '';
 });
 </script>
 

@@ -19,6 +19,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
+import { leavePopover } from '../../state/view/typedText';
 import { useViewStore } from '../../state/view/viewStore';
 import NumberField from '../ui/NumberField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
@@ -77,11 +78,6 @@ const isMarked = computed(() => {
   );
 });
 
-/** A click outside removes the fields before it moves the focus, which would discard a typed value. */
-function leaveField(): void {
-  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
-}
-
 onBeforeUnmount(() => (view.moreSettingsOpen = false));
 </script>
 
@@ -98,7 +94,7 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
         :side-offset="14"
         :collision-padding="8"
         aria-label="More settings"
-        @pointer-down-outside="leaveField"
+        @interact-outside="leavePopover"
         @focus-outside.prevent
       >
         <div class="form">

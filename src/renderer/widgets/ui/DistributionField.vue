@@ -42,11 +42,7 @@ const FORMS =
   '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
 /** Maximum number of characters that fit in a field. */
 const FITTING_LENGTH = { usual: 13, narrow: 5 };
-const {
-  problem: fileProblem,
-  asking,
-  load,
-} = useDelayFile((file, _, parts) => {
+const { asking, load } = useDelayFile((file, _, parts) => {
   takeFile(file, parts);
 });
 /** Description of how the loaded delay file was interpreted, or '' if the delay did not come from a file. */
@@ -57,10 +53,7 @@ const role = computed(() => {
   return props.oneWay || props.roundTrip ? 'latency' : 'write';
 });
 const text = computed(() => (same(model.value, props.assumed) ? '' : distributionLabel(model.value)));
-watch(text, () => {
-  readAs.value = '';
-  fileProblem.value = '';
-});
+watch(text, () => (readAs.value = ''));
 
 /** Short form of a long delay text, shown until the field is focused. Empty if the text fits. */
 const summary = computed(() =>
@@ -76,7 +69,7 @@ function delayIn(typed: string): Distribution {
 
 function problemOf(typed: string): string {
   // A long list of samples is displayed as a label that cannot be parsed.
-  if (typed === text.value) return fileProblem.value;
+  if (typed === text.value) return '';
   try {
     delayIn(typed);
     return '';
@@ -114,8 +107,6 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
     :placeholder="assumed && delayInShort(assumed).replace(' ms', '')"
     :disabled="disabled"
     @take="take"
-    @input="fileProblem = ''"
-    @keydown.esc="fileProblem = ''"
   >
     <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
     <DelayFileButton

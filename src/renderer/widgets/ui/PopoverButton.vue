@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import type { Component } from 'vue';
+import { leavePopover } from '../../state/view/typedText';
 import UiTip from './UiTip.vue';
 
 defineProps<{
@@ -36,6 +37,7 @@ defineProps<{
         :side-offset="6"
         :collision-padding="8"
         :aria-label="label"
+        @interact-outside="leavePopover"
       >
         <slot />
       </PopoverContent>

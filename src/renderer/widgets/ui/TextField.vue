@@ -1,12 +1,13 @@
 <script setup lang="ts">
-import { computed, useId, useTemplateRef } from 'vue';
+import { computed, useId, useTemplateRef, watchEffect } from 'vue';
+import { useToastStore } from '../../state/view/toastStore';
 import { vSelectOnFirstClick } from './selectOnFirstClick';
 import UiTip from './UiTip.vue';
 import { useFieldText } from './useFieldText';
 
 /**
- * Single-line text input. Enter or blur applies the value. Errors are shown while typing, and Escape or blur discards
- * invalid text. Neither `value` nor `disabled` affects the field while it has the focus.
+ * Single-line text input. Enter or blur applies the value, and Escape discards it. Invalid text stays in the field,
+ * and prevents its form from being submitted. Neither `value` nor `disabled` affects the field while it has the focus.
  */
 const props = defineProps<{
   label: string;
@@ -35,12 +36,18 @@ const input = useTemplateRef<HTMLInputElement>('input');
 const field = useFieldText(
   () => props.value,
   (text) => {
-    if (props.problemOf(text) === '') emit('take', text);
+    emit('take', text);
   },
-  (): string => problem.value && `“${field.text}” is not valid for “${props.label}”. ${problem.value}`,
+  (text) => props.problemOf(text) && `“${text}” is not valid for “${props.label}”. ${props.problemOf(text)}`,
 );
-const problem = computed((): string => props.problemOf(field.text));
+const problem = computed(() => props.problemOf(field.text));
 const wrong = computed(() => problem.value !== '');
+watchEffect(() => input.value?.setCustomValidity(field.problem()));
+
+function leave(event: FocusEvent): void {
+  field.blur(event);
+  if (!field.hasFocus && field.problem() !== '') useToastStore().problem(field.problem());
+}
 
 // Enter and Escape blur the input so that shortcuts work again. Browsers continue the tab order from there.
 function enter(event: KeyboardEvent): void {
@@ -62,7 +69,7 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
   if (props.stepped === undefined) return;
   event.preventDefault();
   field.text = props.stepped(field.text, direction * (event.shiftKey ? 10 : 1));
-  if (!wrong.value) field.apply();
+  field.apply();
 }
 </script>
 
@@ -92,7 +99,8 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
           @keydown.up="nudge($event, 1)"
           @keydown.down="nudge($event, -1)"
           @focus="field.focus"
-          @blur="field.blur"
+          @blur="leave"
+          @invalid.prevent="input?.focus()"
         />
         <span v-if="unit" class="unit">{{ unit }}</span>
         <slot />

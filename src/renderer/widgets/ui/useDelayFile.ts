@@ -1,9 +1,10 @@
-import { ref, shallowRef } from 'vue';
+import { shallowRef } from 'vue';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { messageOf } from '../../../shared/basics/errors';
 import { readDelayFile, type DelayFile, type DelayRole } from '../../../shared/delays/delayFile';
 import { ChoiceNeeded, type FileChoice } from '../../../shared/delays/measured';
 import { usePingLossStore } from '../../state/preferences/pingLossStore';
+import { useToastStore } from '../../state/view/toastStore';
 
 /** The hosts or jobs of a loaded file, if they differ. */
 export interface FileParts {
@@ -19,10 +20,13 @@ export interface FileParts {
  *
  * @param take gets the file, again after each choice of a part, and may throw to refuse it. In a dialog, the
  * host is asked for at once, and `parts` is null
+ * @param showProblem shows why a file was refused. Defaults to a toast
  */
-export function useDelayFile(take: (file: DelayFile, role: DelayRole, parts: FileParts | null) => void) {
+export function useDelayFile(
+  take: (file: DelayFile, role: DelayRole, parts: FileParts | null) => void,
+  showProblem: (problem: string) => void = useToastStore().problem,
+) {
   const pingLoss = usePingLossStore();
-  const problem = ref('');
   /** The model of a `HostDialog`. */
   const asking = shallowRef<FileParts | null>(null);
 
@@ -33,7 +37,7 @@ export function useDelayFile(take: (file: DelayFile, role: DelayRole, parts: Fil
     const { name } = file;
     const isInDialog = target.closest('[role="dialog"]') !== null;
     const refuse = (error: unknown): void => {
-      problem.value = `${name}: ${messageOf(error)}`;
+      showProblem(`${name}: ${messageOf(error)}`);
     };
     function use(text: string, wanted?: string, known?: readonly FileChoice[]): void {
       const partsOf = (choices: readonly FileChoice[], chosen?: string): FileParts => ({
@@ -44,7 +48,6 @@ export function useDelayFile(take: (file: DelayFile, role: DelayRole, parts: Fil
           use(text, value, choices);
         },
       });
-      problem.value = '';
       try {
         const { choices = known, ...read } = readDelayFile(text, role, wanted, keepsRoundTrips);
         if (role === 'latency') pingLoss.keep(name, read);
@@ -62,5 +65,5 @@ export function useDelayFile(take: (file: DelayFile, role: DelayRole, parts: Fil
     target.value = '';
   }
 
-  return { problem, asking, load };
+  return { asking, load };
 }
