@@ -106,6 +106,8 @@ export const retuneSchema = z.partial(
   z.strictObject({ ...clusterShape, ...liveShape, nodes: z.never(), durability: z.never() }),
 );
 export type Retune = z.infer<typeof retuneSchema>;
+/** Changes that may include the node count, which needs a new cluster. */
+export const editsSchema = z.extend(retuneSchema, { nodes: z.optional(clusterShape.nodes) });
 export type TunableKey = Exclude<keyof Retune, 'nodes' | 'durability'>;
 
 /** Names of the settings that can change on a running cluster without a restart. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { clusterSettingsSchema } from '../cluster/settings';
+import { clusterSettingsSchema, editsSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { distributionSchema } from '../delays/distribution';
 import { episodeSchema } from '../delays/pingEpisode';
@@ -143,6 +143,8 @@ export const windowPreferencesSchema = z
     trialsCsv: trialsCsvSchema,
     /** Id of the run that the Live screen shows if several have the same settings. Null selects the newest. */
     selectedRun: z.string().nullable(),
+    /** Entered settings that the cluster could not take yet, as during a measurement. Null if there are none. */
+    waitingEdits: z.nullable(editsSchema),
     advisor: advisorSchema,
     sweepForm: sweepFormSchema,
     /** The latest ping files with loss, by which the window tells a file's loss from a typed one. */

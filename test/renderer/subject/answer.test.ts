@@ -392,16 +392,6 @@ it('the card names a loss, whose field may be folded away', async () => {
   expect(card()).toContain('loss 5.1% · write');
 });
 
-it('a setting that is typed during a measurement is stored before the measurement ends', async () => {
-  const { lab, pass, field } = await live();
-  await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
-  await pass(200);
-  await type(field('to'), '410');
-  await pass(200);
-  expect(card()).toContain('Measuring');
-  expect((await lab.preferences()).cluster).toMatchObject({ electionTimeoutMaxMs: 410 });
-});
-
 it('a prediction by formula alone is withdrawn during a measurement', async () => {
   const { lab, pass, field } = await live();
   lab.simulate = false;

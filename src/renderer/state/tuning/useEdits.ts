@@ -10,6 +10,7 @@ import { share } from '../../basics/share';
 import { startable } from '../cluster/draft';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
+import { usePreferencesStore } from '../preferences/preferencesStore';
 
 type Edits = Partial<ClusterSettings>;
 
@@ -70,6 +71,20 @@ export function useEdits() {
     if (measurement.running || measurement.starting) return 'the measurement ends';
     return lab.running === null || lab.scenario !== null || isStarting.value ? 'the cluster runs' : null;
   });
+
+  // The window may be reloaded or closed while edits wait, and the lab stores only the settings that it has applied.
+  usePreferencesStore().bind(
+    'waitingEdits',
+    computed({
+      get: () => {
+        const { durability: _, ...edits } = unsent.value;
+        return isPlanned.value || Object.keys(edits).length === 0 ? null : edits;
+      },
+      set: (saved) => {
+        restore(saved ?? {});
+      },
+    }),
+  );
 
   lab.onFrame(({ cluster, measure }) => {
     if (isStarting.value) isOfCluster = false;
@@ -154,8 +169,7 @@ export function useEdits() {
     return retune(change);
   }
 
-  const asEntered = (): WantedCluster => ({ ...startable(entered.value), system: base.value.system });
-  const restart = (): Promise<boolean> => start(asEntered());
+  const restart = (): Promise<boolean> => start({ ...startable(entered.value), system: base.value.system });
 
   /** Enters settings. Resolves to false if the lab refuses them, and to true if they apply or wait. */
   function edit(part: Edits): Promise<boolean> {
@@ -165,9 +179,6 @@ export function useEdits() {
       ...(nodes && nodes !== requested.value.nodes && { nodes }),
       ...(durability && durability !== requested.value.durability && { durability }),
     };
-    // The app may quit before the measurement ends, and the lab stores only the settings that it has applied.
-    if (measurement.running && !isPlanned.value && lab.connection.kind === 'connected')
-      void lab.attempt((api) => api.remember({ cluster: asEntered() }));
     return send();
   }
 
