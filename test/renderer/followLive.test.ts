@@ -202,9 +202,9 @@ describe('the sweep form', () => {
     const { form } = await withLive(LAN);
     const disk = () => [durabilityOf(form.draft.base), form.draft.base.environment.persist];
     form.setEngine('processes');
-    expect(disk()).toEqual(['fsync', fixed(0)]);
-    form.edit({ base: withFast(form.draft.base, true) });
     expect(disk()).toEqual(['os', fixed(1)]);
+    form.edit({ base: withFast(form.draft.base, false) });
+    expect(disk()).toEqual(['fsync', fixed(0)]);
     form.setEngine('simulation');
     expect(disk()).toEqual(['fsync', fixed(1)]);
     expect(form.followsLive).toBe(true);

@@ -1,5 +1,5 @@
 import { columnOf, type CsvValue } from '../basics/csv';
-import { LabError } from '../basics/errors';
+import { LabError, messageOf } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 import { withDelayLabels } from '../delays/distribution';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
@@ -207,6 +207,16 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
     shown: (text) => shown(parse(text)),
     apply: (text, experiment) => apply(parse(text), experiment),
   };
+}
+
+/** Returns why a text is no value of a setting, or '' if it is one. */
+export function whyNotValue({ canonical }: Setting, text: string): string {
+  try {
+    canonical(text);
+    return '';
+  } catch (error) {
+    return messageOf(error);
+  }
 }
 
 /** Lowercases a label for use mid-sentence: `Election timeout` → `election timeout`. `PreVote` is unchanged. */

@@ -25,12 +25,13 @@ export function baseFacts(sweep: Sweep): readonly Fact[] {
   const shared = describeSettings(base, 'short').flatMap(({ label, value, decides }): Fact[] => {
     const left = decides.filter((what) => !varied.has(what));
     if (left.length < decides.length) {
-      // If the sweep varies only one end of the timeout range, show the other end.
+      // A varied maximum keeps the minimum, and a varied minimum keeps the width.
       const { label: end, valueInWords } =
-        SETTINGS[left[0] === 'timeoutMin' ? 'electionTimeoutMin' : 'electionTimeoutMax'];
+        SETTINGS[left[0] === 'timeoutMin' ? 'electionTimeoutMin' : 'timeoutWidth'];
       return left.length === 0 ? [] : [[inSentence(end), valueInWords(base)]];
     }
-    const own = keepsShare && decides.includes('heartbeat') ? shareInWords(base) : value;
+    const own =
+      keepsShare && decides.includes('heartbeat') ? `${heartbeatShare(base)} of the minimum timeout` : value;
     return [[inSentence(label), own ?? '']];
   });
   const end = 'trials' in stop ? `after ${count(stop.trials)} trials` : `at ${precisionInWords(stop)}`;
@@ -74,6 +75,10 @@ function pingLossFacts(sweep: Sweep): Fact[] {
   return losses.length === 0 ? [] : [['loss', `${losses.join(' or ')}, from each cell’s ping files`]];
 }
 
-function shareInWords({ cluster: { heartbeatMs, electionTimeoutMinMs } }: Sweep['base']): string {
-  return `${Number(((heartbeatMs / electionTimeoutMinMs) * 100).toPrecision(3))}% of the minimum timeout`;
+/** Formats the heartbeat as a percentage of the minimum timeout. */
+export function heartbeatShare(
+  { cluster: { heartbeatMs, electionTimeoutMinMs } }: Sweep['base'],
+  digits = 3,
+): string {
+  return `${Number(((heartbeatMs / electionTimeoutMinMs) * 100).toPrecision(digits))}%`;
 }

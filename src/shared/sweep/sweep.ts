@@ -81,6 +81,11 @@ export type Sweep = z.infer<typeof sweepSchema>;
 /** A sweep before parsing: defaults may be omitted, and values may use range shorthand. */
 export type SweepInput = z.input<typeof sweepSchema>;
 
+/** Returns the rule for an entered heartbeat: a percentage follows each cell's minimum timeout, and a time does not. */
+export function heartbeatRuleOf(entered: string): Sweep['heartbeat'] {
+  return entered.trimEnd().endsWith('%') ? 'proportional' : 'fixed';
+}
+
 /** Gives a sweep for which nobody entered a time cap the longest default cap of its cells. */
 export function withDefaultCapOfCells(sweep: Sweep): Sweep {
   const cells = Array.from({ length: gridSize(sweep.axes) }, (_, cell) => experimentOfCell(sweep, cell));

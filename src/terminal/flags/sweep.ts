@@ -17,7 +17,13 @@ import { sweepAxisSchema } from '../../shared/sweep/axis';
 import type { NamedFile } from '../../shared/delays/linkFiles';
 import { sweepWithFileLoss } from '../../shared/sweep/fileLoss';
 import { valuesWithFilesRead, type ReadDelays } from '../../shared/sweep/namedFiles';
-import { sweepSchema, withDefaultCapOfCells, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
+import {
+  heartbeatRuleOf,
+  sweepSchema,
+  withDefaultCapOfCells,
+  type Sweep,
+  type SweepInput,
+} from '../../shared/sweep/sweep';
 import {
   grouped,
   integer,
@@ -88,7 +94,7 @@ export function sweepOf(flags: SweepValues): Sweep {
     base,
     axes: [...axes, ...downPerLeader(flags, base, axes)],
     stop: stopOf(flags, base.engine),
-    heartbeat: heartbeatRule(heartbeat) ?? 'proportional',
+    heartbeat: heartbeat === undefined ? 'proportional' : heartbeatRuleOf(heartbeat),
   };
   const followsNodes = flags.nodeTimeout !== undefined && heartbeat === undefined;
   const varied = withJitterInCells(
@@ -145,15 +151,10 @@ export function withFlags(
       base,
       axes,
       stop,
-      heartbeat: heartbeatRule(heartbeat) ?? sweep.heartbeat,
+      heartbeat: heartbeat === undefined ? sweep.heartbeat : heartbeatRuleOf(heartbeat),
     }),
     flags,
   );
-}
-
-/** A percentage follows each cell's minimum timeout, and a time does not. Undefined without the flag. */
-function heartbeatRule(heartbeat: string | undefined): Sweep['heartbeat'] | undefined {
-  return heartbeat === undefined ? undefined : heartbeat.endsWith('%') ? 'proportional' : 'fixed';
 }
 
 /** Gives a new sweep the loss of its ping files, unless it states or varies one, and says which applies. */

@@ -42,6 +42,17 @@ describe('the Experiments screen', () => {
     expect(text()).not.toContain('parallel clusters');
   });
 
+  it('offers Undo when a question’s pencil replaces the form, and asks for a missing name', async () => {
+    const { button, field, text } = await experiments();
+    await type(field('Name'), 'Mine');
+    await click(button('Edit “How wide'));
+    expect(field('Name').value).toBe('How wide must the range be?');
+    await click(button('Undo'));
+    expect(field('Name').value).toBe('Mine');
+    await type(field('Name'), ' ');
+    expect(text()).toContain('Enter a name for the sweep.');
+  });
+
   it('says in the form that an axis has no effect', async () => {
     const { text } = await experiments();
     expect(text()).not.toContain('has no effect');

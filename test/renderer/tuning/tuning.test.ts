@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { withRange } from '../../../src/renderer/state/cluster/draft';
+import { withMinimum } from '../../../src/renderer/widgets/ui/rangeEdits';
 import { retuneBetween } from '../../../src/shared/cluster/retune';
 import { predictionRows, spuriousRow } from '../../../src/renderer/widgets/tuning/predictionRows';
 import { predictedSplitShare } from '../../../src/shared/predict/predictedRate';
@@ -23,16 +23,12 @@ describe('edited settings', () => {
   });
 
   it.each([
-    ['min', 200, [200, 300]],
-    ['min', 300, [300, 600]],
-    ['min', 400, [400, 800]],
-    ['min', 50_000, [50_000, 60_000]],
-    ['max', 150, [150, 150]],
-    ['max', 100, [50, 100]],
-    ['max', 1, [1, 1]],
-  ] as const)('with a %s of %i ms have the range %j', (bound, ms, expected) => {
-    const { electionTimeoutMinMs, electionTimeoutMaxMs } = withRange(base, bound, ms);
-    expect([electionTimeoutMinMs, electionTimeoutMaxMs]).toEqual(expected);
+    [200, 300],
+    [300, 600],
+    [400, 800],
+    [50_000, 60_000],
+  ])('with a minimum of %i ms in place of 150–300 end at %i ms', (minMs, maxMs) => {
+    expect(withMinimum({ minMs: 150, maxMs: 300 }, minMs)).toEqual({ minMs, maxMs });
   });
 });
 

@@ -5,6 +5,7 @@ import { DEFAULT_TIMEOUTS, type Timeouts } from '../../../shared/predict/advice'
 import type { TimingInput } from '../../../shared/predict/evidence';
 import { withEntered, type EnvironmentForm } from '../../state/advisor/environment';
 import NumberField from '../../widgets/ui/NumberField.vue';
+import { enterMinimum, whyNotMaximum } from '../../widgets/ui/rangeEdits';
 
 const form = defineModel<EnvironmentForm>({ required: true });
 const current = computed(() => form.value.current ?? DEFAULT_TIMEOUTS);
@@ -27,7 +28,7 @@ function change(input: TimingInput, part: Partial<Timeouts>): void {
       :max="MAX_TIMEOUT_MS"
       :step="10"
       tip="The minimum is kept, unless votes or stability need a longer one, or your downtime goal a shorter one."
-      @update:model-value="change('range', { minMs: $event, maxMs: Math.max($event, current.maxMs) })"
+      @update:model-value="change('range', enterMinimum(current, $event))"
     />
     <NumberField
       :model-value="current.maxMs"
@@ -38,7 +39,8 @@ function change(input: TimingInput, part: Partial<Timeouts>): void {
       :max="MAX_TIMEOUT_MS"
       :step="10"
       tip="The recommendation is compared with your current range."
-      @update:model-value="change('range', { maxMs: $event, minMs: Math.min($event, current.minMs) })"
+      :refusal="(ms) => whyNotMaximum(current.minMs, ms)"
+      @update:model-value="change('range', { maxMs: $event })"
     />
     <NumberField
       :model-value="current.heartbeatMs"

@@ -8,7 +8,6 @@ import { MAX_SEED } from '../../../shared/experiment/fields';
 import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { LinkedServers } from '../../../shared/delays/places';
 import { openLoad } from '../../../shared/cluster/load';
-import { settingsOf } from '../../../shared/experiment/liveSettings';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
 import DistributionField from '../../widgets/ui/DistributionField.vue';
 import LinkFields from '../../widgets/ui/LinkFields.vue';
@@ -18,9 +17,9 @@ import { settingField, settingNumberField } from '../../widgets/ui/settingField'
 import SitesField from '../../widgets/ui/SitesField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import TraitFields from '../../widgets/ui/TraitFields.vue';
-import { withRange } from '../../state/cluster/draft';
 import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { supports } from '../../state/experiments/systemSupport';
+import TimingFields from './TimingFields.vue';
 
 /** Fields for the settings shared by all cells of a sweep. Omits varied settings and those the system lacks. */
 const props = defineProps<{
@@ -42,14 +41,10 @@ const hidden = computed(
     new Set(
       SETTING_IDS.filter(
         (id) =>
-          !supports(props.base.system, id) || SETTINGS[id].decides.every((what) => props.varied.has(what)),
+          !supports(props.base.system, id) || SETTINGS[id].decides.some((what) => props.varied.has(what)),
       ),
     ),
 );
-const bound = (which: 'min' | 'max', valueMs: number) => {
-  const { electionTimeoutMinMs, electionTimeoutMaxMs } = withRange(settingsOf(props.base), which, valueMs);
-  emit('cluster', { electionTimeoutMinMs, electionTimeoutMaxMs });
-};
 const environment = (part: Partial<Environment>) => {
   emit('base', { environment: { ...props.base.environment, ...part } });
 };
@@ -73,25 +68,7 @@ function editLinks(change: Partial<LinkedServers>): void {
       :step="2"
       @update:model-value="editLinks({ nodes: $event })"
     />
-    <NumberField
-      v-if="!hidden.has('electionTimeoutMin')"
-      :model-value="cluster.electionTimeoutMinMs"
-      v-bind="settingNumberField('electionTimeoutMin')"
-      @update:model-value="bound('min', $event)"
-    />
-    <NumberField
-      v-if="!hidden.has('electionTimeoutMax')"
-      :model-value="cluster.electionTimeoutMaxMs"
-      v-bind="settingNumberField('electionTimeoutMax')"
-      @update:model-value="bound('max', $event)"
-    />
-    <NumberField
-      v-if="!hidden.has('heartbeat')"
-      :model-value="cluster.heartbeatMs"
-      v-bind="settingNumberField('heartbeat')"
-      :tip="`${SETTINGS.heartbeat.about} If the sweep varies the minimum timeout, the heartbeat scales with it.`"
-      @update:model-value="emit('cluster', { heartbeatMs: $event })"
-    />
+    <TimingFields :hidden="hidden" />
     <!-- A sweep over latency or sites replaces the delays that hold the jitter, so it has no jitter field. -->
     <LinkFields
       v-if="!hidden.has('latency') && !hidden.has('places')"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { messageOf } from '../../../shared/basics/errors';
 import type { Experiment } from '../../../shared/experiment/experiment';
+import { whyNotValue } from '../../../shared/settings/setting';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
 import SelectField from '../../widgets/ui/SelectField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
@@ -16,15 +16,6 @@ const value = computed(() => parameter.value.read(props.experiment));
 const isSwitch = computed(() => parameter.value.options?.join() === 'off,on');
 const options = computed(() => (parameter.value.options ?? []).map((one) => ({ value: one, name: one })));
 const tip = computed(() => `${parameter.value.label} takes ${parameter.value.allowed}.`);
-
-function problemOf(text: string): string {
-  try {
-    parameter.value.canonical(text);
-    return '';
-  } catch (error) {
-    return messageOf(error);
-  }
-}
 
 function take(written: string): void {
   if (parameter.value.canonical(written) !== value.value) {
@@ -56,7 +47,7 @@ function take(written: string): void {
     :label="parameter.label"
     :unit="parameter.unit ?? ''"
     :tip="tip"
-    :problem-of="problemOf"
+    :problem-of="(text) => whyNotValue(parameter, text)"
     @take="take"
   />
 </template>

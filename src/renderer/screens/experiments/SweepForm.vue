@@ -2,11 +2,12 @@
 import { Plus, Radio } from '@lucide/vue';
 import { computed, useId } from 'vue';
 import { mostPerSecond } from '../../../shared/cluster/load';
-import { whyNotFast } from '../../../shared/experiment/contradictions';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { mostClientLoad, takesPingLosses } from '../../../shared/sweep/grid';
 import { MAX_AXES } from '../../../shared/sweep/sweep';
+import { perform } from '../../actions/action';
+import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import FollowLive from '../../widgets/ui/FollowLive.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
@@ -14,13 +15,19 @@ import ResetButton from '../../widgets/ui/ResetButton.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import AxisFields from './AxisFields.vue';
 import BaseFields from './BaseFields.vue';
-import { drawsSeed, freeParameters, kindsIn, variedBy, withSystem } from '../../state/experiments/draft';
+import {
+  canBeFast,
+  drawsSeed,
+  freeParameters,
+  kindsIn,
+  variedBy,
+  withSystem,
+} from '../../state/experiments/draft';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import ParameterFields from './ParameterFields.vue';
 import StopFields from './StopFields.vue';
 import SweepFormFooter from './SweepFormFooter.vue';
 import TrialFields from './TrialFields.vue';
-import { useSweepStore } from '../../state/experiments/sweepStore';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import WhereFields from './WhereFields.vue';
 import SystemField from '../../widgets/ui/SystemField.vue';
@@ -29,7 +36,7 @@ import { withFast, withFlush } from '../../../shared/experiment/chargedWrites';
 import { remarksOnSettings } from '../../../shared/sweep/settingRemarks';
 
 const form = useDraftStore();
-const sweeps = useSweepStore();
+const { startSweep } = useActions();
 const lab = useLabStore();
 const nameId = useId();
 
@@ -65,12 +72,6 @@ const remarks = computed(() => {
   const { sweep } = form.reading;
   return sweep === null ? [] : [...remarksOnSettings(sweep), ...(takesPingLosses(sweep) ? [OWN_LOSSES] : [])];
 });
-const blocked = computed(() => sweeps.blocked ?? form.unready);
-
-function start(): void {
-  const { sweep } = form.reading;
-  if (blocked.value === null && sweep !== null) void sweeps.start(sweep);
-}
 
 function rename(event: Event): void {
   if (event.target instanceof HTMLInputElement) form.edit({ name: event.target.value });
@@ -78,7 +79,7 @@ function rename(event: Event): void {
 </script>
 
 <template>
-  <form class="card form flex-column" aria-label="Custom sweep" @submit.prevent="start">
+  <form class="card form flex-column" aria-label="Custom sweep" @submit.prevent="perform(startSweep)">
     <header class="flex-row">
       <h2>Custom sweep</h2>
       <label :for="nameId" class="unseen">Name</label>
@@ -175,14 +176,18 @@ function rename(event: Event): void {
           @update:model-value="form.setEngine($event)"
         />
         <SwitchRow
-          v-if="whyNotFast(form.draft.base) === null"
+          v-if="canBeFast(form.draft) || form.draft.base.fast === true"
           :model-value="form.draft.base.fast === true"
           label="Fast"
           tip="Many clusters share one process per node. A crash drops the leader’s instance instead of killing its process."
           @update:model-value="form.edit({ base: withFast(form.draft.base, $event) })"
         />
         <FlushSwitch
-          v-if="form.draft.base.fast === true && form.draft.base.cluster.durability === 'fsync'"
+          v-if="
+            form.draft.base.fast === true &&
+            form.draft.base.cluster.durability === 'fsync' &&
+            !varied.has('durability')
+          "
           :model-value="form.draft.base.flush !== false"
           @update:model-value="form.edit({ base: withFlush(form.draft.base, $event) })"
         />
@@ -225,7 +230,7 @@ function rename(event: Event): void {
       </section>
       <WhereFields />
     </div>
-    <SweepFormFooter :blocked="blocked" />
+    <SweepFormFooter :blocked="startSweep.blocked()" />
   </form>
 </template>
 

@@ -7,9 +7,11 @@ import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import type { PrecisionOf } from '../../../shared/experiment/precision';
+import { heartbeatShare } from '../../../shared/sweep/baseFacts';
 import { kindsOf } from '../../../shared/sweep/grid';
 import { SETTINGS, SETTING_IDS, type SettingId } from '../../../shared/settings/settings';
 import {
+  heartbeatRuleOf,
   MAX_AXES,
   sweepSchema,
   type Sweep,
@@ -154,6 +156,7 @@ export function readDraft(draft: SweepDraft): DraftReading {
   if (draft.axes.length === 0)
     return { ...known, cells: null, trials: null, problem: 'Add a parameter to vary.', sweep: null };
   if (cells === null) return { ...known, problem: null, sweep: null };
+  if (draft.name.trim() === '') return { ...known, problem: 'Enter a name for the sweep.', sweep: null };
   const parsed = sweepSchema.safeParse(inputOf(draft));
   if (parsed.success) return { ...known, problem: null, sweep: parsed.data };
   const [issue] = parsed.error.issues;
@@ -218,6 +221,17 @@ export function variedBy(draft: SweepDraft): ReadonlySet<string> {
   return new Set(draft.axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
 }
 
+/** Returns the heartbeat as a percentage of the minimum timeout if it differs between the cells, or else null. */
+export function scaledHeartbeat(draft: SweepDraft): string | null {
+  const isScaled = draft.heartbeat === 'proportional' && variedBy(draft).has('timeoutMin');
+  return isScaled ? heartbeatShare(draft.base, 5) : null;
+}
+
+/** Enters a heartbeat as a time or a percentage. @throws LabError `bad-argument` */
+export function withHeartbeat(draft: SweepDraft, text: string): SweepDraft {
+  return { ...draft, base: SETTINGS.heartbeat.apply(text, draft.base), heartbeat: heartbeatRuleOf(text) };
+}
+
 /** The default experiment. Settings that do not apply to a kind or engine are reset to its values. */
 const DEFAULTS = experimentSchema.parse({});
 
@@ -239,6 +253,19 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   const axes = draft.axes.filter(({ parameter }) => free.has(parameter));
   const stop: StopDraft = KIND_TRAITS[kind].elects ? draft.stop : { ...draft.stop, rule: 'trials' };
   return { ...draft, base, axes, stop };
+}
+
+/** Whether fast mode suits every cell. It has one kind of trial and one way to crash. */
+export function canBeFast({ base, axes }: SweepDraft): boolean {
+  return (
+    whyNotFast(base) === null && axes.every(({ parameter }) => parameter !== 'kind' && parameter !== 'crash')
+  );
+}
+
+/** Turns fast mode on when an edit makes it possible, and off when one rules it out. */
+export function withFittingMode(before: SweepDraft, after: SweepDraft): SweepDraft {
+  const isPossible = canBeFast(after);
+  return canBeFast(before) === isPossible ? after : { ...after, base: withFast(after.base, isPossible) };
 }
 
 export function withNeededClients(base: Experiment): Experiment {

@@ -17,6 +17,7 @@ import {
   draftOfExperiment,
   readDraft,
   withAxis,
+  withFittingMode,
   withFrame,
   type StopDraft,
   type SweepDraft,
@@ -44,11 +45,12 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   );
 
   function edit(change: Partial<SweepDraft>): void {
-    draft.value = { ...draft.value, ...change };
+    draft.value = withFittingMode(draft.value, { ...draft.value, ...change });
   }
 
   function write(sweep: SweepInput): void {
-    draft.value = draftOf(sweep);
+    const next = draftOf(sweep);
+    replaceUndoably(`Loaded “${next.name}” into the form`, next);
   }
 
   function editBase(change: Partial<Experiment>): void {
@@ -66,7 +68,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
 
   /** Changes the kind or the engine. The write time and the load that Live's cluster has depend on both. */
   function setFrame(frame: Partial<ExperimentFrame>): void {
-    draft.value = followed(withFrame(draft.value, frame));
+    draft.value = followed(withFittingMode(draft.value, withFrame(draft.value, frame)));
   }
 
   const setEngine = (engine: Engine): void => {
@@ -122,7 +124,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   }
 
   const addAxis = (): void => {
-    draft.value = withAxis(draft.value);
+    edit(withAxis(draft.value));
   };
 
   function removeAxis(key: number): void {

@@ -3,6 +3,7 @@ import { computed, reactive, watch } from 'vue';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { useLabStore } from '../../state/cluster/labStore';
 import NumberField from '../ui/NumberField.vue';
+import { enterMinimum, whyNotMaximum } from '../ui/rangeEdits';
 import { numberLimits } from '../ui/settingField';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 
@@ -34,11 +35,10 @@ function apply(own: boolean): void {
   const { node } = props;
   if (node === null) return;
   emit('close');
-  const { minMs, maxMs } = range;
   void lab.act({
     type: 'nodeTimeout',
     node,
-    range: own ? { minMs: Math.min(minMs, maxMs), maxMs: Math.max(minMs, maxMs) } : null,
+    range: own ? { ...range } : null,
   });
 }
 </script>
@@ -53,16 +53,18 @@ function apply(own: boolean): void {
     @usual="apply(false)"
   >
     <NumberField
-      v-model="range.minMs"
+      :model-value="range.minMs"
       v-bind="numberLimits('electionTimeoutMin')"
       label="From"
       :step="5"
       :tip="`The minimum election timeout for ${letter}.`"
+      @update:model-value="Object.assign(range, enterMinimum(range, $event))"
     />
     <NumberField
       v-model="range.maxMs"
       v-bind="numberLimits('electionTimeoutMax')"
       label="To"
+      :refusal="(ms) => whyNotMaximum(range.minMs, ms)"
       :step="5"
       :tip="`The maximum election timeout for ${letter}.`"
     />

@@ -4,15 +4,17 @@ import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import { preferredNodes, rangeOfNode } from '../../../shared/cluster/nodeTimeouts';
 import { quickestWriteMs } from '../../../shared/experiment/chargedWrites';
 import { remarksOn } from '../../../shared/cluster/remarks';
+import type { TimeoutRange } from '../../../shared/cluster/settings';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { siteOf } from '../../../shared/delays/places';
-import { startable, withRange } from '../../state/cluster/draft';
+import { startable } from '../../state/cluster/draft';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { preferencesOf, withRangeOfNode } from '../../state/tuning/preference';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { usePerNodeDraft } from '../../state/subject/usePerNodeDraft';
 import FormDialog from '../ui/FormDialog.vue';
 import NumberField from '../ui/NumberField.vue';
+import { enterMinimum, whyNotMaximum } from '../ui/rangeEdits';
 import SelectField from '../ui/SelectField.vue';
 import { numberLimits } from '../ui/settingField';
 
@@ -56,14 +58,7 @@ const rows = computed(() =>
   })),
 );
 
-function setBound(node: NodeId, bound: 'min' | 'max', ms: number): void {
-  const { minMs, maxMs } = rangeOfNode(draft.value, node);
-  const own = withRange(
-    { ...draft.value, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs },
-    bound,
-    ms,
-  );
-  const range = { minMs: own.electionTimeoutMinMs, maxMs: own.electionTimeoutMaxMs };
+function setRange(node: NodeId, range: TimeoutRange): void {
   wanted.value = null;
   draft.value = withRangeOfNode(draft.value, node, range);
 }
@@ -112,7 +107,7 @@ watch([isSubmitted, isChoosing], async () => {
           :step="10"
           hide-label
           tip=""
-          @enter="(ms) => ms !== null && setBound(node, 'min', ms)"
+          @enter="(ms) => ms !== null && setRange(node, enterMinimum({ minMs, maxMs }, ms))"
         />
         <span class="soft" aria-hidden="true">to</span>
         <NumberField
@@ -122,7 +117,8 @@ watch([isSubmitted, isChoosing], async () => {
           :step="10"
           hide-label
           tip=""
-          @enter="(ms) => ms !== null && setBound(node, 'max', ms)"
+          :refusal="(ms) => whyNotMaximum(minMs, ms)"
+          @enter="(ms) => ms !== null && setRange(node, { minMs, maxMs: ms })"
         />
         <small class="faint">{{ isOwn ? 'own range' : 'cluster’s' }}</small>
       </template>

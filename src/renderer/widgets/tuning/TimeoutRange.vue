@@ -5,7 +5,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import NumberField from '../ui/NumberField.vue';
 import { numberLimits } from '../ui/settingField';
-import { withRange } from '../../state/cluster/draft';
+import { enterMinimum, whyNotMaximum } from '../ui/rangeEdits';
 import { useCurveStore } from '../../state/subject/curveStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
 import { useTableStore } from '../../state/subject/tableStore';
@@ -78,11 +78,14 @@ onBeforeUnmount(letGo);
 
 const min = computed({
   get: () => minMs.value,
-  set: (value) => void tuning.commit(withRange(tuning.entered, 'min', value)),
+  set: (value) => {
+    const range = enterMinimum({ minMs: minMs.value, maxMs: maxMs.value }, value);
+    void tuning.change({ electionTimeoutMinMs: range.minMs, electionTimeoutMaxMs: range.maxMs });
+  },
 });
 const max = computed({
   get: () => maxMs.value,
-  set: (value) => void tuning.commit(withRange(tuning.entered, 'max', value)),
+  set: (value) => void tuning.change({ electionTimeoutMaxMs: value }),
 });
 </script>
 
@@ -103,6 +106,7 @@ const max = computed({
     v-model="max"
     v-bind="numberLimits('electionTimeoutMax')"
     label="to"
+    :refusal="(ms) => whyNotMaximum(minMs, ms)"
     :step="step"
     :disabled="fixedMax !== null"
     :tip="

@@ -1,0 +1,187 @@
+// @module-tag slow
+import { describe, expect, it } from 'vitest';
+import { freeParameters } from '../../../src/renderer/state/experiments/draft';
+import { useDraftStore } from '../../../src/renderer/state/experiments/draftStore';
+import { shownLinks } from '../../../src/renderer/widgets/ui/linkEdits';
+import { distributionLabel } from '../../../src/shared/delays/distribution';
+import type { Experiment } from '../../../src/shared/experiment/experiment';
+import { SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
+import { cellExperiments } from '../../../src/shared/sweep/grid';
+import type { Sweep } from '../../../src/shared/sweep/sweep';
+import { choose, click, oneWindow, settle, type } from '../support';
+
+const { start, opened, lastCall } = oneWindow();
+
+/** A value for each text field that is not its default. A field without one fails the test. */
+const TYPED: Record<string, string> = {
+  'Time cap': '40000',
+  Outage: '700',
+  Observation: '900',
+  'Heartbeat offset': '0.25',
+  'Candidate timeout': '200-500',
+  'Per-node timeouts': '1:130-140',
+  'Unequal logs': '2:1',
+  'Trials per cell': '7',
+  Nodes: '7',
+  'Minimum election timeout': '120',
+  'Maximum election timeout': '410',
+  'Timeout range width': '170',
+  Heartbeat: '20',
+  'Latency, one way': '4',
+  Latency: '4',
+  Jitter: '±1',
+  Loss: '3',
+  'Durable write': '2',
+  'Timer noise': '0.5',
+  'Client load': '30',
+  Clients: '0',
+  'Value size': '128',
+  Reads: '20',
+  'Key skew': '0.5',
+  Seed: '77',
+  'Base network latency': '0.2',
+  'Loss bursts': '1000:20',
+  'Timer tick': '2',
+  'Timer phase': 'own',
+  'Clock drift': '100',
+};
+
+/** How a cell holds the fields that are not a setting by the same name. */
+const READERS: Record<string, (cell: Experiment) => unknown> = {
+  Type: ({ kind }) => kind,
+  'Trials per cell': ({ trials }) => trials,
+  Seed: ({ seed }) => seed,
+  System: ({ system }) => system ?? 'own',
+  Fast: ({ fast }) => (fast ? 'on' : 'off'),
+  'Flush to disk': ({ flush }) => (flush ? 'on' : 'off'),
+  'Latency, one way': ({ cluster }) => distributionLabel(shownLinks(cluster).latency),
+  Jitter: ({ cluster }) => `±${shownLinks(cluster).jitterMs}`,
+};
+
+const CONTROLS = 'input[type="text"], select, [role="switch"]';
+const SECTIONS = ['Trial', 'Stopping rule', 'Base settings'];
+
+function controls() {
+  const all = SECTIONS.flatMap((name) => [
+    ...document.querySelector(`section[aria-label="${name}"]`)!.querySelectorAll<HTMLInputElement>(CONTROLS),
+  ]);
+  return all
+    .map((control) => ({
+      control,
+      label:
+        control.getAttribute('aria-label') ??
+        document.querySelector(`label[for="${control.id}"]`)!.textContent.trim(),
+      isSwitch: control.matches('[role="switch"]'),
+    }))
+    .filter(({ label }) => label !== 'Follow the cluster on Live');
+}
+
+function shownValues(): Record<string, string> {
+  return Object.fromEntries(
+    controls().map(({ control, label, isSwitch }) => {
+      if (isSwitch) return [label, control.getAttribute('aria-checked') === 'true' ? 'on' : 'off'];
+      return [label, control.value + (control.nextElementSibling?.textContent === '%' ? '%' : '')];
+    }),
+  );
+}
+
+/** Lists the fields whose shown value a cell does not have. */
+function differences(shown: Record<string, string>, cell: Experiment): string[] {
+  return Object.entries(shown).flatMap(([label, text]) => {
+    const setting = SETTING_IDS.map((id) => SETTINGS[id]).find((one) => one.label === label);
+    const [wanted, actual] = setting
+      ? [setting.read(setting.apply(text, cell)), setting.read(cell)]
+      : [text, String(READERS[label]?.(cell))];
+    return wanted === actual ? [] : `${label} shows ${text}, but "${cell.name}" runs with ${actual}`;
+  });
+}
+
+async function startedSweep(): Promise<Sweep> {
+  const { button, lab } = opened();
+  expect(useDraftStore().unready).toBeNull();
+  lab.calls.length = 0;
+  await click(button(/^(Start|Queue) sweep/));
+  return lastCall('startSweep') as Sweep;
+}
+
+/** Opens the form while another sweep runs, so that the form stays on screen when its sweep is queued. */
+async function openForm(engine: string): Promise<void> {
+  const { button, pass } = await start({ screen: 'experiments' });
+  await pass(1500);
+  await click(button('How wide must the range be?'));
+  await pass(33);
+  await click(button('All experiments'));
+  await click(button(engine));
+}
+
+describe.each(['virtual time', 'real processes'])('the sweep form in %s', (engine) => {
+  it('gives every cell the value that each field shows, whichever setting is varied', async () => {
+    await openForm(engine);
+    const form = useDraftStore();
+    const first = form.draft;
+    const parameters = freeParameters(first, 0);
+    expect(parameters.length).toBeGreaterThan(30);
+    const faults: string[] = [];
+    for (const id of parameters) {
+      form.draft = first;
+      await settle();
+      await choose('Parameter 1', SETTINGS[id].label);
+      const isValid = form.unready === null;
+      for (const { control, label, isSwitch } of controls()) {
+        if (isSwitch && ['PreVote', 'CheckQuorum'].includes(label)) await click(control);
+        if (!control.matches('input')) continue;
+        const before = form.draft;
+        expect(TYPED).toHaveProperty([label]);
+        await type(control, TYPED[label]!);
+        expect([label, control.getAttribute('aria-invalid')]).toEqual([label, 'false']);
+        if (control.value !== TYPED[label]) faults.push(`${id}: ${label} shows ${control.value}`);
+        // Some settings rule out others, which the form says.
+        if (isValid && form.unready !== null) form.draft = before;
+        await settle();
+      }
+      if (form.unready !== null) {
+        faults.push(`${id}: ${form.unready}`);
+        continue;
+      }
+      const shown = shownValues();
+      const cells = cellExperiments(await startedSweep());
+      faults.push(...cells.flatMap((cell) => differences(shown, cell!)).map((fault) => `${id}: ${fault}`));
+    }
+    expect(faults).toEqual([]);
+  });
+});
+
+describe('the heartbeat of a sweep over ranges', () => {
+  it.each([
+    { typed: null, shown: '50%', heartbeatsMs: [500, 1000] },
+    { typed: '100', shown: '100', heartbeatsMs: [100, 100] },
+    { typed: '75', shown: '75', heartbeatsMs: [75, 75] },
+    { typed: '12.5 %', shown: '12.5%', heartbeatsMs: [125, 250] },
+  ])('runs as $shown', async ({ typed, shown, heartbeatsMs }) => {
+    await openForm('virtual time');
+    const { field } = opened();
+    await choose('Parameter 1', 'Election timeout');
+    await type(field('Values of Election timeout'), '1000-1500, 2000-3000');
+    if (typed !== null) await type(field('Heartbeat'), typed);
+    expect(field('Heartbeat').value).toBe(shown);
+    const cells = cellExperiments(await startedSweep());
+    expect(cells.map((cell) => cell?.cluster.heartbeatMs)).toEqual(heartbeatsMs);
+  });
+});
+
+describe('a new sweep on real nodes', () => {
+  it('is fast, and draws another seed at each start', async () => {
+    await openForm('real processes');
+    const [first, second] = [await startedSweep(), await startedSweep()];
+    expect(first.base).toMatchObject({ fast: true, flush: false });
+    expect(second.base.seed).not.toBe(first.base.seed);
+  });
+
+  it('is fast again after a type of trial that cannot be', async () => {
+    await openForm('real processes');
+    await choose('Type', 'Cold start');
+    expect((await startedSweep()).base.fast).toBeUndefined();
+    await choose('Type', 'Leader crash');
+    expect((await startedSweep()).base.fast).toBe(true);
+  });
+});
