@@ -8,6 +8,7 @@ import {
   FIRST_ENVIRONMENT,
 } from '../../../src/renderer/state/advisor/environment';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
+import { medianOf } from '../../../src/shared/delays/delayTail';
 import { checkedBy } from '../../../src/renderer/state/advisor/liveCheck';
 import type { Measurement } from '../../../src/renderer/state/measurement/measurement';
 import type { Environment } from '../../../src/shared/experiment/environment';
@@ -47,6 +48,40 @@ async function measure(): Promise<void> {
 /** Live asks for predictions in the background. */
 const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => !/^(predict|forecast)/.test(name));
 
+describe('an action on outdated advice', () => {
+  const disk = () => open.lab.cluster?.settings.persist;
+
+  it.each([
+    { action: 'Try it live', take: () => click(open.button('Try it live')) },
+    { action: 'Measure', take: measure },
+  ])('waits for the advice on the new inputs: $action', async ({ take }) => {
+    await openAdvisor();
+    await type(open.field('Durable write, median'), '9');
+    await take();
+    expect(questions().at(-1)?.environment.persist).toMatchObject(disk()!);
+    expect(medianOf(disk()!)).toBe(9);
+  });
+
+  it('is not taken while a field is invalid', async () => {
+    await openAdvisor();
+    await type(open.field('Durable write, median'), 'slow');
+    await click(open.button('Try it live'));
+    expect(open.text()).toContain('“slow” is not valid for “Durable write, median”');
+    expect(commands(open).filter(({ name }) => name === 'retune')).toEqual([]);
+  });
+
+  it('is dropped if the user stops the advice', async () => {
+    await openAdvisor();
+    open.lab.adviceWaits = true;
+    await type(open.field('Durable write, median'), '9');
+    await click(open.button('Try it live'));
+    expect(open.text()).toContain('Waiting for the advice…');
+    await click(open.button('Stop'));
+    expect(open.text()).not.toContain('Waiting for the advice…');
+    expect(disk()).toBeUndefined();
+  });
+});
+
 describe('the advisor screen', () => {
   it('shows a recommendation immediately, with each goal’s limit and verdict', async () => {
     await openAdvisor();
@@ -72,7 +107,7 @@ describe('the advisor screen', () => {
     await settle();
     expect(questions().at(-1)).toMatchObject({
       statedGoals: [],
-      current: { minMs: 400, maxMs: 400, heartbeatMs: 75 },
+      current: { minMs: 400, maxMs: 800, heartbeatMs: 75 },
     });
   });
 

@@ -39,6 +39,7 @@ const hasTimeouts = computed(
       <TradeOffChart
         v-if="advisor.tradeOff !== null"
         class="full-row trade-off"
+        :inert="advisor.stale"
         :advice="advice"
         :trade-off="advisor.tradeOff"
       />
@@ -47,7 +48,9 @@ const hasTimeouts = computed(
       </p>
     </template>
     <slot />
-    <section class="card sheet full-row" aria-label="Notes"><BlockList :blocks="notes" /></section>
+    <section class="card sheet full-row" aria-label="Notes">
+      <BlockList :blocks="notes" :stale="advisor.stale" />
+    </section>
   </div>
 </template>
 

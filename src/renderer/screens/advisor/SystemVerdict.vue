@@ -35,7 +35,7 @@ const notes = computed(() => {
       :class="{ 'full-row': settings.length === 1 }"
       :aria-label="title"
     >
-      <BlockList :blocks="[block]" :narrow="settings.length > 1" />
+      <BlockList :blocks="[block]" :narrow="settings.length > 1" :stale="advisor.stale" />
       <LiveCheck :of="advisor.liveCheck(setting.timing)" :request="advice.request" />
       <LiveCheck :of="advisor.membersCheck(advice.system, setting)" :request="advice.request" />
     </section>

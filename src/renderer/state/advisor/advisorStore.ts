@@ -59,6 +59,10 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const busy = computed(() => pending.value !== null);
   const stale = computed(() => advice.value !== null && !same(advice.value.request, request.value));
   const isComplete = computed(() => advice.value !== null && tradeOff.value !== null && !stale.value);
+  /** Whether the advice for the form has arrived or is being calculated. */
+  const isAsked = computed(() =>
+    pending.value === null ? isComplete.value : same(pending.value, request.value),
+  );
 
   async function ask(): Promise<void> {
     cancelTimer();
@@ -110,8 +114,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
 
   /** Requests advice if it is missing or stale, unless the user stopped it or a measurement needs the CPU. */
   function open(): void {
-    const isAsked = pending.value === null ? isComplete.value : same(pending.value, request.value);
-    if (!isAsked && !stopped.value && !measure.running) void ask();
+    if (!isAsked.value && !stopped.value && !measure.running) void ask();
   }
 
   watch([system, request], ([chosen], [before]) => {
@@ -246,6 +249,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     advice,
     tradeOff,
     isComplete,
+    isAsked,
     unfolded: ref({ goals: false, environment: false }),
     problem,
     stopped,
