@@ -84,8 +84,8 @@ const makeCellReport: MakeReport = async (folder, runId) =>
     ),
   );
 
-const makeSweepReport: MakeSweepReport = async (folder, sweepId) =>
-  sweepReportPage(await readSweepReport(folder, sweepId));
+const makeSweepReport: MakeSweepReport = async (folder, { sweepId, arrangement }) =>
+  sweepReportPage(await readSweepReport(folder, sweepId), arrangement);
 
 export interface LabOptions {
   readonly host: Hello['host'];

@@ -45,9 +45,11 @@ const FEW_CELLS = 60;
 /** The most rows of the table on the first page. */
 const LEADING_CELLS = 6;
 
-export function sweepReportPage({ name, tags, note, damage, file, data }: SweepReport): string {
+export function sweepReportPage(
+  { name, tags, note, damage, file, data }: SweepReport,
+  arrangement = arrange(data.sweep.axes),
+): string {
   const { sweep, cells, trialsDone, complete, cellsDone, machines = [] } = data;
-  const arrangement = arrange(sweep.axes);
   const found = headlinesOf(sweep).map((metric) => ({
     metric,
     knee: kneeLook(sweep, cells, arrangement, metric, DEFAULT_THRESHOLDS),

@@ -177,7 +177,7 @@ export async function loadSweepCell(
   return loadRun(join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER), cellRunId(cell));
 }
 
-export type MakeSweepReport = (sweepsFolder: string, sweepId: string) => Promise<string>;
+export type MakeSweepReport = (sweepsFolder: string, request: SweepExportRequest) => Promise<string>;
 
 /**
  * Exports a sweep as a file: cells or trials as CSV, the definition as JSON, or the report as HTML.
@@ -186,9 +186,10 @@ export type MakeSweepReport = (sweepsFolder: string, sweepId: string) => Promise
  */
 export async function exportSweep(
   sweepsFolder: string,
-  { sweepId, kind }: SweepExportRequest,
+  request: SweepExportRequest,
   makeReport: MakeSweepReport,
 ): Promise<OutgoingFile> {
+  const { sweepId, kind } = request;
   const file = await readSweepFile(sweepsFolder, sweepId);
   const { sweep } = file;
   switch (kind) {
@@ -202,7 +203,7 @@ export async function exportSweep(
     case 'sweep':
       return textFile(`${sweepId}.json`, MIME_TYPES.json, formatJson(definitionOf(sweep)));
     case 'report':
-      return textFile(`${sweepId}.html`, MIME_TYPES.html, makeReport(sweepsFolder, sweepId));
+      return textFile(`${sweepId}.html`, MIME_TYPES.html, makeReport(sweepsFolder, request));
   }
 }
 

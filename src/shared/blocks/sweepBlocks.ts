@@ -12,6 +12,7 @@ import type { SweepAxis } from '../sweep/axis';
 import { cellAt, cellInWords, experimentOfCell, gridSize, placesOf, valuesOf } from '../sweep/grid';
 import { cellLossesInWords } from '../sweep/fileLoss';
 import { FEW_CALCULATED_SPURIOUS, FEW_SPURIOUS_ELECTIONS, kneesOf, type KneeCriterion } from '../sweep/knee';
+import { leftOutInWords } from '../sweep/leftOut';
 import { caveatsOf, gapsInWords, preferredCells, rangeAxis, whyNonePreferred } from '../sweep/preferredCells';
 import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
@@ -135,7 +136,7 @@ export function recommendedSection(
       detail: 'the best by p99 downtime and split votes, unless unstable or fragile',
     },
     found.length > 0
-      ? [...found, ...text(gapsInWords(sweep, cells))]
+      ? [...found, ...text([...leftOutInWords(sweep, cells), ...gapsInWords(sweep, cells)])]
       : text(`None: ${whyNonePreferred(sweep, cells)}`),
   );
 }

@@ -1,35 +1,25 @@
 import { withDelayLabels } from '../delays/distribution';
 import { columnOf } from '../basics/csv';
 import { count, plural } from '../basics/format';
-import type { Metric } from '../results/metrics';
 import { shortWords, tickWords } from '../results/metricWords';
-import { panelsOf, type Arrangement } from '../sweep/arrangement';
-import type { KneeLook } from '../sweep/kneeLook';
-import { axisLook, axisTitle, failedUntried, readingsOf, type AxisLook } from '../sweep/readings';
+import { drawsLines, panelsOf } from '../sweep/arrangement';
+import { valueInWords, withLabel } from '../sweep/lines';
+import { axisLook, axisTitle, NO_AXIS, numbersOf, readingsOf, type AxisLook } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
 import type { SweepCell } from '../sweep/sweepData';
 import { cellExperiments } from '../sweep/grid';
-import { roundTop } from './axis';
 import type { CellLook } from './cells';
 import { inkOnMap, mapColour } from './mapColours';
 import { placeOf, scaleOf, ticksOf } from './mapScale';
-import type { Chart, ChartData, Layer, MapAxis, MapPlot, Plot, Source } from './plot';
+import type { Chart, ChartData, MapAxis, MapPlot, Source } from './plot';
+import { sweepLines, type SweepLines, type SweepShown } from './sweepLines';
 
-export interface SweepFigure {
+export interface SweepFigure extends SweepShown {
   readonly name: string;
-  readonly sweep: Sweep;
-  /** The sweep's cells, indexed by cell number. Null for a cell without trials. */
-  readonly cells: readonly (SweepCell | null)[];
-  readonly arrangement: Arrangement;
-  readonly metric: Metric;
-  readonly knee: KneeLook;
 }
 
-const NO_AXIS: AxisLook = { label: '', unit: null, values: [''] };
 const NOT_KNOWN: CellLook = { isHatched: true, colour: 'axis' };
 const SCALE_WORDS = { root: ', square-root scale', log: ', logarithmic scale', linear: '' } as const;
-/** Margin at each end of a line chart's x axis, as a fraction of the data range. */
-const MARGIN = 0.03;
 const COLUMN_UNITS = {
   share: '',
   count: '',
@@ -39,19 +29,24 @@ const COLUMN_UNITS = {
   perSecond: '_per_second',
 } as const;
 
-/** Builds a sweep's chart: a line for one axis, a heat map for two, and one heat map panel per value of a third. */
-export function sweepFigure(figure: SweepFigure): Chart<Plot | MapPlot> {
+/** Builds a sweep's chart: lines with their confidence intervals, or a heat map. */
+export function sweepFigure(figure: SweepFigure): Chart<SweepLines | MapPlot> {
   const { name, sweep, cells, arrangement, metric, knee } = figure;
   const axes = sweep.axes.map(axisLook);
   const tried = cells.filter((cell) => (cell?.summary.trials ?? 0) > 0).length;
   return {
-    ...(arrangement.rows === null ? sweepLine(figure, axes[0] ?? NO_AXIS) : sweepMap(figure, axes)),
+    ...(drawsLines(sweep.axes, arrangement) ? sweepLines(figure) : sweepMap(figure, axes)),
     title: `${name} · ${metric.name}`,
-    about: knee.sentence,
+    about: [...heldInWords(figure), knee.sentence].join(' ').trim(),
     sources: () => cells.flatMap((cell) => sourceOf(sweep, cell) ?? []),
     description: `${metric.name} over ${axes.map(axisTitle).join(' and ')}: ${tried} of ${plural(cells.length, 'cell')} have trials.`,
     data: () => sweepData(figure),
   };
+}
+
+function heldInWords({ sweep, arrangement: { held } }: SweepFigure): string[] {
+  const axis = held && sweep.axes[held.axis];
+  return axis ? [`Shown for ${withLabel(axis, valueInWords(axis, held.value))}.`] : [];
 }
 
 function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot, 'description'> {
@@ -104,72 +99,6 @@ function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot,
         ? [{ ...NOT_KNOWN, name: 'failed', crossed: true, ink: 'bad' } as const]
         : []),
       ...(knee.cells.size > 0 ? [{ name: knee.name, colour: 'paper', frame: 'sure' } as const] : []),
-    ],
-  };
-}
-
-/** Returns an axis's values as numbers, or null unless they are numbers that ascend. */
-function numbersOf({ values }: AxisLook): number[] | null {
-  const numbers = values.map((value) => Number(value.replace(/%$/, '')));
-  const ascend = numbers.every((value, i) => Number.isFinite(value) && value > (numbers[i - 1] ?? -Infinity));
-  return ascend ? numbers : null;
-}
-
-/** Builds a one-axis sweep's line chart. Cells lie at their values, or evenly spaced if those do not ascend. */
-function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<Plot, 'description'> {
-  const numbers = numbersOf(axis);
-  const at = numbers ?? axis.values.map((_, i) => i);
-  // A cell without a value has NaN, which interrupts the line.
-  const all = at.map((x, id) => {
-    const cell = cells[id] ?? null;
-    const reading = cell && metric.read(cell.summary);
-    const failed = cell !== null && failedUntried(cell);
-    return { x, id, failed, y: reading?.value ?? NaN, low: reading?.low ?? NaN, high: reading?.high ?? NaN };
-  });
-  const known = all.filter(({ y }) => !Number.isNaN(y));
-  const bands: (typeof all)[] = [[]];
-  for (const point of all)
-    if (Number.isNaN(point.low + point.high)) bands.push([]);
-    else bands.at(-1)?.push(point);
-  const [first = 0, last = first] = [at[0], at.at(-1)];
-  const margin = (last - first) * MARGIN || 1;
-  const highest = Math.max(...known.map(({ y, high }) => high || y), metric.unit === 'share' ? 0.001 : 1);
-  const failed = all.flatMap((point) => (point.failed ? { x: point.x, y: 0 } : []));
-  const knees = known.filter(({ id }) => knee.cells.has(id));
-  const look = { name: metric.name, colour: 'accent' } as const;
-  return {
-    height: 320,
-    x: {
-      label: axisTitle(axis),
-      min: first - margin,
-      max: last + margin,
-      at,
-      isNamed: numbers === null,
-      tick: (x) => axis.values[at.indexOf(x)] ?? '',
-    },
-    y: {
-      label: metric.name,
-      min: 0,
-      max: roundTop(highest),
-      tick: (value) => tickWords(metric, value),
-      ticks: 6,
-    },
-    layers: [
-      { ...look, kind: 'line', points: known.length === 0 ? [] : all, width: 2 },
-      ...bands.flatMap((points): Layer[] =>
-        points.length === 0 ? [] : [{ ...look, kind: 'band', name: '95% CI', points }],
-      ),
-      {
-        kind: 'dots',
-        name: knee.name,
-        points: knees,
-        shape: 'square',
-        colour: 'ink',
-        hollow: true,
-        size: 6,
-      },
-      { ...look, kind: 'dots', points: known, shape: 'dot', hollow: true, size: 3 },
-      { kind: 'dots', name: 'failed', points: failed, shape: 'cross', colour: 'bad', size: 5 },
     ],
   };
 }

@@ -10,7 +10,7 @@ import {
   type Loser,
   type RangesVerdict,
 } from '../predict/measuredRanges';
-import { instabilityInWords } from '../predict/stability';
+import { whyUnfit } from '../predict/stability';
 import { SAME_P99 } from '../results/rangeRule';
 import { designInWords } from './designNames';
 
@@ -198,14 +198,12 @@ function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Pick<Context, '
       return range.p99.value < Infinity
         ? `${name} has a longer p99 downtime${than}: ${duration(range.p99.value)} against ${duration(rival.p99.value)}.`
         : `${name} has a longer p99 downtime${than}.`;
-    case 'fragile':
-      return `${name} is fragile: it ends below twice its minimum, and splits too many votes on a bad day.`;
     case 'target':
       return `${name} has not met the target.`;
+    case 'fragile':
     case 'unproven':
-      return `${name} is under a second, which crashes cannot show to be stable.`;
     case 'unstable':
-      return `${name} ${instabilityInWords([range])}.`;
+      return `${name} ${whyUnfit(loss, range)}.`;
   }
 }
 

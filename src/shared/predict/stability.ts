@@ -38,6 +38,18 @@ export function instabilityInWords(ranges: readonly Pick<Stability, 'hardship'>[
   return `is predicted not to keep a stable leader ${failureCasesInWords(failureCases)}`.trimEnd();
 }
 
+/** Formats why a range is not recommended, whatever its figures, as a predicate. */
+export function whyUnfit(fault: NonNullable<Risks['risk']> | 'fragile', range: Risks): string {
+  switch (fault) {
+    case 'fragile':
+      return 'is fragile: it ends below twice its minimum, and splits too many votes on a bad day';
+    case 'unproven':
+      return 'is under a second, which crashes cannot show to be stable';
+    case 'unstable':
+      return instabilityInWords([range]);
+  }
+}
+
 /**
  * Explains why no range is recommended if all are unstable, and what to try instead. Null if there is a stable one.
  *

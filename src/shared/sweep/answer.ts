@@ -3,6 +3,7 @@ import type { Metric } from '../results/metrics';
 import { sweepAssumptions } from './baseFacts';
 import { effectInWords, type SweepAnswer } from './effect';
 import { experimentOfCell, gridSize } from './grid';
+import { leftOutInWords } from './leftOut';
 import { axesAcross, labelOf, linesAlong, linesInWords } from './lines';
 import {
   caveatsOf,
@@ -97,6 +98,7 @@ function rangesInWords(sweep: Sweep, results: readonly (SweepCell | null)[], alo
   const why = [
     'This is the best balance of p99 downtime and split votes among the ranges tried.',
     ...doubts.map(capitalised),
+    ...leftOutInWords(sweep, results),
     ...gapsInWords(sweep, results),
   ];
   return { headline: `Use ${advice}.`, why: why.join(' ') };

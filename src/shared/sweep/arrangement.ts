@@ -1,30 +1,61 @@
+import { z } from 'zod';
+import type { SweepAxis } from './axis';
 import { cellAt } from './grid';
 
-/** The layout of a sweep's axes in a heat map. Each axis is given by its index in the sweep's list of axes. */
-export interface Arrangement {
-  readonly columns: number;
-  /** Index of the vertical axis. Null for a sweep with one axis, which is drawn as a line chart. */
-  readonly rows: number | null;
-  /** Index of the axis that gets one small heat map per value. Null for a sweep with at most two axes. */
-  readonly panels: number | null;
+const axisIndex = z.int().min(0);
+
+/** The layout of a sweep's chart. Each axis is given by its index in the sweep's list of axes. */
+export const arrangementSchema = z.strictObject({
+  /** With `lines`, each row of each panel is a line. See `drawsLines`. */
+  shape: z.enum(['lines', 'map']),
+  columns: axisIndex,
+  /** Index of a map's vertical axis. Null for a sweep with one axis. */
+  rows: axisIndex.nullable(),
+  /** Index of the axis that gets one small map per value. Null for a sweep with at most two axes. */
+  panels: axisIndex.nullable(),
   /** The fourth axis, which is fixed at one value: the indices of the axis and the value. Null with fewer axes. */
-  readonly held: { readonly axis: number; readonly value: number } | null;
+  held: z.strictObject({ axis: axisIndex, value: z.int().min(0) }).nullable(),
+});
+export type Arrangement = Readonly<z.infer<typeof arrangementSchema>>;
+
+type AxisValues = Parameters<typeof cellAt>[0][number] & Partial<Pick<SweepAxis, 'parameter'>>;
+
+/** A chart with more lines than this starts as a map. */
+const USUAL_LINES = 6;
+export const MOST_LINES = 24;
+
+/**
+ * Returns the default layout: longest axis horizontal, next longest vertical, and the rest in their order. Of two equally
+ * long axes, the cluster size is the one that names the lines.
+ */
+export function arrange(axes: readonly AxisValues[]): Arrangement {
+  const byLength = axes.map(({ parameter, values }, i) => ({
+    i,
+    length: values.length,
+    isSize: Number(parameter === 'nodes'),
+  }));
+  byLength.sort((a, b) => b.length - a.length || a.isSize - b.isSize || b.i - a.i);
+  const [columns = 0, rows = null, ...others] = byLength.map(({ i }) => i);
+  const [panels = null, fourth] = others.sort((a, b) => a - b);
+  const shape = lineCount(axes, { rows, panels }) <= USUAL_LINES ? 'lines' : 'map';
+  return { shape, columns, rows, panels, held: fourth === undefined ? null : { axis: fourth, value: 0 } };
 }
 
-type AxisValues = Parameters<typeof cellAt>[0][number];
+function lengthOf(axes: readonly AxisValues[], axis: number | null): number {
+  return axis === null ? 1 : (axes[axis]?.values.length ?? 1);
+}
 
-/** Returns the default layout: longest axis horizontal, next longest vertical, and the rest in their order. */
-export function arrange(axes: readonly AxisValues[]): Arrangement {
-  const byLength = axes.map((axis, i) => ({ i, length: axis.values.length }));
-  byLength.sort((a, b) => b.length - a.length || b.i - a.i);
-  const [columns, rows, ...others] = byLength.map(({ i }) => i);
-  const [panels, fourth] = others.sort((a, b) => a - b);
-  return {
-    columns: columns ?? 0,
-    rows: rows ?? null,
-    panels: panels ?? null,
-    held: fourth === undefined ? null : { axis: fourth, value: 0 },
-  };
+export function lineCount(
+  axes: readonly AxisValues[],
+  { rows, panels }: Pick<Arrangement, 'rows' | 'panels'>,
+): number {
+  return lengthOf(axes, rows) * lengthOf(axes, panels);
+}
+
+/** Whether a chart has lines: always with one axis, and otherwise if they are wanted and can be told apart. */
+export function drawsLines(axes: readonly AxisValues[], arrangement: Arrangement): boolean {
+  const { shape, rows } = arrangement;
+  return rows === null || (shape === 'lines' && lineCount(axes, arrangement) <= MOST_LINES);
 }
 
 export type Place = 'columns' | 'rows' | 'panels' | 'held';
@@ -34,8 +65,9 @@ export function putAxis(arrangement: Arrangement, place: Place, axis: number): A
   const moved = axisIn(arrangement, place);
   if (moved === null || moved === axis) return arrangement;
   const swap = (was: number | null) => (was === axis ? moved : was === moved ? axis : was);
-  const { columns, rows, panels, held } = arrangement;
+  const { shape, columns, rows, panels, held } = arrangement;
   return {
+    shape,
     columns: swap(columns) ?? columns,
     rows: swap(rows),
     panels: swap(panels),
@@ -66,8 +98,7 @@ export interface Panel {
 /** Returns the heat map panels of an arrangement. Cells are numbered with the last axis varying fastest. */
 export function panelsOf(axes: readonly AxisValues[], arrangement: Arrangement): readonly Panel[] {
   const { columns, rows, panels, held } = arrangement;
-  const lengthOf = (axis: number | null) => (axis === null ? 1 : (axes[axis]?.values.length ?? 1));
-  const each = (axis: number | null) => Array.from({ length: lengthOf(axis) }, (_, i) => i);
+  const each = (axis: number | null) => Array.from({ length: lengthOf(axes, axis) }, (_, i) => i);
   return each(panels).map((value) => ({
     value: panels === null ? null : value,
     cells: each(rows).map((row) =>

@@ -4,7 +4,7 @@ import type { SweepCell } from './sweepData';
 import { kneesOf, type KneeCriterion } from './knee';
 import { SETTINGS } from '../settings/settings';
 import type { SweepAxis } from './axis';
-import type { Arrangement } from './arrangement';
+import { drawsLines, type Arrangement } from './arrangement';
 import type { Metric } from '../results/metrics';
 import { preferredCells, rangeAxis, whyNonePreferred } from './preferredCells';
 import type { Sweep } from './sweep';
@@ -12,19 +12,18 @@ import { axisLook } from './readings';
 import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
 import { linesWithEffect, unusedAxisInWords } from './unusedAxes';
 
-/** The cells to outline on a sweep's heat map, with a legend label and a caption. */
+/** The cells to outline on a sweep's chart, with a legend label and a caption. */
 export interface KneeLook {
-  /** The outlined cells by number. False marks a cell that more trials could change, which is drawn dashed. */
+  /** The outlined cells by number. False marks a cell that more trials could change, which is drawn differently. */
   readonly cells: ReadonlyMap<number, boolean>;
   readonly name: string;
   /** The caption that explains the outlines. Empty if there is nothing to explain. */
   readonly sentence: string;
 }
 
-const DASHED = '; dashed where more trials could change the result';
 const NOTHING: KneeLook = { cells: new Map(), name: '', sentence: '' };
 
-/** Chooses the heat map cells to outline: recommended ranges if available and no threshold applies, else knees. */
+/** Chooses the cells to outline: recommended ranges if available and no threshold applies, else knees. */
 export function kneeLook(
   sweep: Sweep,
   cells: readonly (SweepCell | null)[],
@@ -35,8 +34,9 @@ export function kneeLook(
   const { axes } = sweep;
   const unit = thresholdUnit(metric);
   const ranges = rangeAxis(sweep);
+  const doubt = `; ${drawsLines(axes, arrangement) ? 'a diamond' : 'dashed'} where more trials could change the result`;
   if (ranges !== null && (unit === null || thresholds[unit] === null))
-    return recommendedLook(sweep, cells, ranges);
+    return recommendedLook(sweep, cells, ranges, doubt);
   const along = kneeAxis(axes, arrangement);
   const axis = axes[along];
   const criterion = criterionOf(metric, thresholds);
@@ -59,7 +59,7 @@ export function kneeLook(
   }
   const each = outlined(axes, along);
   const label = inSentence(axisLook(axis).label);
-  const chance = knees.every(([, certain]) => certain) ? '' : DASHED;
+  const chance = knees.every(([, certain]) => certain) ? '' : doubt;
   const sentence =
     criterion.kind === 'least'
       ? `${each}: the ${label} with the lowest ${metric.name}${costly ? ` where ${price}` : ''}.`
@@ -71,11 +71,16 @@ export function kneeLook(
   };
 }
 
-function recommendedLook(sweep: Sweep, cells: readonly (SweepCell | null)[], along: number): KneeLook {
+function recommendedLook(
+  sweep: Sweep,
+  cells: readonly (SweepCell | null)[],
+  along: number,
+  doubt: string,
+): KneeLook {
   const preferred = preferredCells(sweep, cells);
   if (preferred.length === 0)
     return { ...NOTHING, sentence: `No range is recommended: ${whyNonePreferred(sweep, cells)}` };
-  const chance = preferred.every(({ isCertain }) => isCertain) ? '' : DASHED;
+  const chance = preferred.every(({ isCertain }) => isCertain) ? '' : doubt;
   return {
     cells: new Map(preferred.map(({ cell, isCertain }) => [cell, isCertain])),
     name: 'recommended range',

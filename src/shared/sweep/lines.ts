@@ -44,9 +44,15 @@ export function linesInWords(
     const isSpan =
       values.length > 2 && order.findLastIndex(isMeant) - order.findIndex(isMeant) < values.length;
     const named = isSpan ? [values[0], values.at(-1)].join(' to ') : inSeries(values, 'or');
-    return axis.parameter === 'nodes' ? `${named} nodes` : `${labelOf(axis)} ${named}`;
+    return withLabel(axis, named);
   });
   return ` for ${inSeries(parts)}`;
+}
+
+/** Names values of an axis: "5 nodes", "latency 2 ms". */
+export function withLabel(axis: SweepAxis, values: string): string {
+  if (axis.parameter !== 'nodes') return `${labelOf(axis)} ${values}`;
+  return values === '1' ? '1 node' : `${values} nodes`;
 }
 
 export const labelOf = (axis: SweepAxis): string => inSentence(axisLook(axis).label);

@@ -57,6 +57,15 @@ export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[
  * timeouts tend to win on failover time, so those below the base's minimum are left out if that minimum was tried.
  */
 export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): JudgedCell[][] {
+  return judgedLines(sweep, cells).map(({ competing }) => competing);
+}
+
+interface JudgedLine {
+  readonly competing: JudgedCell[];
+  readonly tooShort: JudgedCell[];
+}
+
+export function judgedLines(sweep: Sweep, cells: readonly (SweepCell | null)[]): JudgedLine[] {
   const { base } = sweep;
   const along = rangeAxis(sweep);
   if (along === null) return [];
@@ -68,7 +77,8 @@ export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[
       return cell && experiment ? judged(cell, experiment) : [];
     });
     const hasBase = line.some(({ timeouts, isFragile }) => timeouts.minMs === baseMinMs && !isFragile);
-    return line.filter(({ timeouts }) => !hasBase || timeouts.minMs >= baseMinMs);
+    const tooShort = line.filter(({ timeouts }) => hasBase && timeouts.minMs < baseMinMs);
+    return { competing: line.filter((cell) => !tooShort.includes(cell)), tooShort };
   });
 }
 

@@ -33,6 +33,8 @@ export interface AxisLook {
   readonly values: readonly string[];
 }
 
+export const NO_AXIS: AxisLook = { label: '', unit: null, values: [''] };
+
 export interface CellReading {
   readonly value: number | null;
   /** Whether the cell failed before its first trial, and so has no value. */
@@ -47,6 +49,13 @@ export function axisLook({ parameter, values }: Pick<SweepAxis, 'parameter' | 'v
   const rounded = values.map(shown);
   const written = (new Set(rounded).size === values.length ? rounded : values).map(withDelayLabels);
   return { label, unit: written.some((value) => value.endsWith('%')) ? null : unit, values: written };
+}
+
+/** Returns an axis's values as numbers, or null unless they are numbers that ascend. */
+export function numbersOf({ values }: AxisLook): number[] | null {
+  const numbers = values.map((value) => Number(value.replace(/%$/, '')));
+  const ascend = numbers.every((value, i) => Number.isFinite(value) && value > (numbers[i - 1] ?? -Infinity));
+  return ascend ? numbers : null;
 }
 
 /** Formats an axis title, such as "Latency, ms". */

@@ -4,6 +4,7 @@ import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { labelChangeSchema, type Labelled } from '../results/labels';
 import type { Origin } from '../results/runs/run';
+import { arrangementSchema } from './arrangement';
 import type { SweepMachine } from './machines';
 import type { Sweep } from './sweep';
 
@@ -90,5 +91,7 @@ export type SweepExportKind = z.infer<typeof sweepExportKindSchema>;
 export const sweepExportRequestSchema = z.strictObject({
   sweepId: sweepIdSchema,
   kind: sweepExportKindSchema,
+  /** The layout of a report's charts. Defaults to that of `arrange`. */
+  arrangement: arrangementSchema.optional(),
 });
 export type SweepExportRequest = z.infer<typeof sweepExportRequestSchema>;

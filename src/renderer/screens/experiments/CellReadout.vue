@@ -8,6 +8,7 @@ import { winRows } from '../../../shared/blocks/winBlocks';
 import { baseFacts } from '../../../shared/sweep/baseFacts';
 import { cellLossesInWords } from '../../../shared/sweep/fileLoss';
 import { experimentOfCell } from '../../../shared/sweep/grid';
+import { leftOutCells } from '../../../shared/sweep/leftOut';
 import { count, plural, rangeInWords } from '../../basics/format';
 import ApplyCell from './ApplyCell.vue';
 import BlockList from '../../widgets/blocks/BlockList.vue';
@@ -31,6 +32,7 @@ const HINT =
 
 const sweeps = useSweepStore();
 const result = computed(() => props.view.cells[props.cell ?? -1] ?? null);
+const leftOut = computed(() => leftOutCells(props.view.sweep, props.view.cells));
 const blocks = computed(() => {
   const { cell, axes, metrics, shown, view } = props;
   if (cell === null) return text(HINT, 'soft');
@@ -47,8 +49,13 @@ const blocks = computed(() => {
       problem === null ? text('The first trial has not finished yet.', 'soft') : text(problem, 'bad'),
     ];
   const rowOf = (metric: Metric) => [metric.name, readingCell(metric, metric.read(summary))] as const;
+  const why = leftOut.value.find((one) => one.cell === cell)?.why;
   return [
     where,
+    text(
+      why === undefined ? null : `This range is left out of the recommendation, because it ${why}.`,
+      'warn',
+    ),
     facts([rowOf(shown)], true),
     facts([
       ...metrics.filter(({ id }) => id !== shown.id).map(rowOf),

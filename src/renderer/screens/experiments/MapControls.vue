@@ -5,7 +5,15 @@ import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
-import { axisIn, putAxis, type Arrangement, type Place } from '../../../shared/sweep/arrangement';
+import {
+  axisIn,
+  drawsLines,
+  lineCount,
+  MOST_LINES,
+  putAxis,
+  type Arrangement,
+  type Place,
+} from '../../../shared/sweep/arrangement';
 import type { Metric, MetricId } from '../../../shared/results/metrics';
 import type { AxisLook } from '../../../shared/sweep/readings';
 import { THRESHOLDS, thresholdUnit, type Thresholds } from '../../../shared/sweep/thresholds';
@@ -21,16 +29,28 @@ const thresholds = defineModel<Thresholds>('thresholds', { required: true });
 
 const options = computed(() => props.metrics.map(({ id, short }) => ({ value: id, name: short })));
 const axisOptions = computed(() => props.axes.map(({ label }, i) => ({ value: String(i), name: label })));
-const PLACES: readonly { readonly place: Place; readonly name: string }[] = [
-  { place: 'columns', name: 'x-axis' },
-  { place: 'rows', name: 'y-axis' },
-  { place: 'panels', name: 'panels' },
-  { place: 'held', name: 'fixed' },
-];
+const shape = computed<Arrangement['shape']>({
+  get: () => (drawsLines(props.axes, arrangement.value) ? 'lines' : 'map'),
+  set: (chosen) => (arrangement.value = { ...arrangement.value, shape: chosen }),
+});
+const shapes = computed(() => {
+  const isCrowded = lineCount(props.axes, arrangement.value) > MOST_LINES;
+  const blocked = isCrowded ? `A chart can have at most ${MOST_LINES} lines.` : null;
+  return [
+    { value: 'lines', name: 'Lines', blocked },
+    { value: 'map', name: 'Map' },
+  ] as const;
+});
+const PLACES = [
+  { place: 'columns', lines: 'x-axis', map: 'x-axis' },
+  { place: 'rows', lines: 'lines', map: 'y-axis' },
+  { place: 'panels', lines: 'and', map: 'panels' },
+  { place: 'held', lines: 'fixed', map: 'fixed' },
+] as const;
 const places = computed(() =>
   props.axes.length < 3
     ? []
-    : PLACES.flatMap(({ place, name }) => {
+    : PLACES.flatMap(({ place, [shape.value]: name }) => {
         const axis = axisIn(arrangement.value, place);
         return axis === null ? [] : [{ place, name, axis: String(axis) }];
       }),
@@ -84,6 +104,7 @@ function hold(value: string): void {
       <div><SegmentedField v-model="metric" label="Metric shown" :options="options" /></div>
     </UiTip>
     <span class="space"></span>
+    <SegmentedField v-if="axes.length > 1" v-model="shape" label="Chart" :options="shapes" />
     <template v-for="one in places" :key="one.place">
       <span class="faint small">{{ one.name }}</span>
       <SelectField
@@ -106,7 +127,7 @@ function hold(value: string): void {
       v-if="axes.length === 2"
       :icon="ArrowLeftRight"
       small
-      tip="Swaps the two axes."
+      :tip="shape === 'lines' ? 'Swaps the x-axis and the lines.' : 'Swaps the two axes.'"
       aria-label="Swap axes"
       @click="swap"
     >

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import { sweepAnswer } from '../../../shared/sweep/answer';
-import { arrange, type Arrangement } from '../../../shared/sweep/arrangement';
+import { arrange } from '../../../shared/sweep/arrangement';
 import { cappedInSweep } from '../../../shared/sweep/cappedCells';
 import { gridSize } from '../../../shared/sweep/grid';
 import { sweepFigure } from '../../../shared/figures/sweepFigure';
@@ -18,11 +18,14 @@ import MapView from '../../widgets/charts/MapView.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** A sweep's result so far: one metric of all cells as a heatmap or line, and all metrics of one cell beside it. */
+/** A sweep's result so far: one metric of all cells as lines or a map, and all metrics of one cell beside it. */
 const props = defineProps<{ view: SweepView }>();
 
 const sweeps = useSweepStore();
-const arrangement = shallowRef<Arrangement>(arrange(props.view.sweep.axes));
+const arrangement = computed({
+  get: () => sweeps.arrangements.get(props.view.sweepId) ?? arrange(props.view.sweep.axes),
+  set: (chosen) => sweeps.arrangements.set(props.view.sweepId, chosen),
+});
 const thresholds = ref<Thresholds>(DEFAULT_THRESHOLDS);
 /** The cell whose metrics are shown. A sweep of one cell, such as an opened experiment, starts with that cell. */
 const selected = ref<number | null>(gridSize(props.view.sweep.axes) === 1 ? 0 : null);

@@ -1,10 +1,11 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watchEffect } from 'vue';
+import { computed, ref, shallowReactive, shallowRef, watchEffect } from 'vue';
 import type { LabApi } from '../../../shared/contract/calls';
 import type { RunData } from '../../../shared/results/runs/run';
 import { HECTIC_INTERVAL_MS } from '../../../shared/cluster/strain';
 import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
 import { messageOf } from '../../../shared/basics/errors';
+import type { Arrangement } from '../../../shared/sweep/arrangement';
 import type { RelabelSweep, SweepInfo } from '../../../shared/sweep/sweepData';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../cluster/labStore';
@@ -36,6 +37,8 @@ export const useSweepStore = defineStore('sweep', () => {
   const listProblem = ref<string | null>(null);
   const starting = ref(false);
   const metric = ref<MetricId>('split');
+  /** The layouts that the user chose, by sweep ID. A sweep's report has the same. */
+  const arrangements = shallowReactive(new Map<string, Arrangement>());
 
   const nextListing = turns();
   const nextOpening = turns();
@@ -270,6 +273,7 @@ export const useSweepStore = defineStore('sweep', () => {
     list,
     listProblem,
     metric,
+    arrangements,
     readList,
     infoOf,
     nameOf,

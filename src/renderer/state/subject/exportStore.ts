@@ -22,6 +22,7 @@ import type { RangeRow } from '../../../shared/pools/rangeRows';
 import type { Source } from '../../../shared/figures/plot';
 import { givenNameOf } from '../../../shared/results/runs/title';
 import { testedOnLive } from '../../../shared/pools/setup';
+import { useSweepStore } from '../experiments/sweepStore';
 import { useSubjectStore } from './subjectStore';
 import { useTableStore } from './tableStore';
 import { manualTable, rangesTable } from '../../../shared/pools/tables';
@@ -124,7 +125,13 @@ export const useExportStore = defineStore('export', () => {
       case 'sweep':
         return OF_SWEEP.map(({ kind, ...described }) => ({
           ...described,
-          save: () => saveOffer((api) => api.exportSweep({ sweepId: shown.sweepId, kind })),
+          save: () => {
+            const { sweepId } = shown;
+            const arrangement = useSweepStore().arrangements.get(sweepId);
+            return saveOffer((api) =>
+              api.exportSweep({ sweepId, kind, ...(arrangement && { arrangement }) }),
+            );
+          },
         }));
       case 'comparison':
         return [

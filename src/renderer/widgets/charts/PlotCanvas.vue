@@ -15,9 +15,9 @@ const props = defineProps<{
   highlighted?: string | null;
 }>();
 const emit = defineEmits<{
-  /** The x value under the pointer and, if `highlighted` is passed, a nearby layer's name. Null on pointer leave. */
-  point: [x: number | null, name: string | null];
-  choose: [x: number];
+  /** The x value under the pointer, a nearby layer's name if `highlighted` is passed, and y. Null on pointer leave. */
+  point: [x: number | null, name: string | null, y?: number];
+  choose: [x: number, y: number];
 }>();
 
 const INTERVAL_MS = 80;
@@ -47,6 +47,8 @@ function xAt({ offsetX }: MouseEvent): number {
   const { min, max } = props.plot.x;
   return Math.min(max, Math.max(min, chart?.scales['x']?.getValueForPixel(offsetX) ?? min));
 }
+
+const yAt = ({ offsetY }: MouseEvent): number => chart?.scales['y']?.getValueForPixel(offsetY) ?? 0;
 
 function nameNear({ offsetX, offsetY }: MouseEvent): string | null {
   const { x, y } = chart?.scales ?? {};
@@ -83,9 +85,9 @@ onBeforeUnmount(() => {
     <canvas
       ref="canvas"
       aria-hidden="true"
-      @pointermove="emit('point', xAt($event), nameNear($event))"
+      @pointermove="emit('point', xAt($event), nameNear($event), yAt($event))"
       @pointerleave="emit('point', null, null)"
-      @click="emit('choose', xAt($event))"
+      @click="emit('choose', xAt($event), yAt($event))"
     ></canvas>
     <div v-if="$slots['default']" class="area" :style="{ inset }"><slot /></div>
   </div>
