@@ -110,3 +110,27 @@ it.each([
     expect(await heightOf('.settings .summary')).toBeLessThanOrEqual(await heightOf('.summarised .field'));
   }
 });
+
+it.each(['Live', 'Advisor', 'Experiments'])(
+  'no field of %s cuts off the longest number that it accepts',
+  async (screen) => {
+    const { page } = window;
+    await page.setViewportSize(SMALLEST);
+    await page.locator('nav button', { hasText: screen }).click();
+    if (screen === 'Advisor') {
+      await window.button('My own implementation').click();
+      await page.locator('details:not([open]) > summary', { hasText: 'Environment' }).click();
+    }
+    const fields = await page.locator('.text input[type="text"]:enabled:visible').all();
+    expect(fields.length).toBeGreaterThan(5);
+    const cut: string[] = [];
+    for (const field of fields)
+      for (const text of ['12500', '1000000', '12500.125']) {
+        await field.fill(text);
+        if (await field.evaluate((input) => input.scrollWidth > input.clientWidth))
+          cut.push(`${text} in ${(await field.getAttribute('aria-description')) ?? ''}`);
+        await field.press('Escape');
+      }
+    expect(cut).toEqual([]);
+  },
+);

@@ -4,6 +4,7 @@ import { useToastStore } from '../../state/view/toastStore';
 import { vSelectOnFirstClick } from './selectOnFirstClick';
 import UiTip from './UiTip.vue';
 import { useFieldText } from './useFieldText';
+import { useFitting } from './useFitting';
 
 /**
  * Single-line text input. Enter or blur applies the value, and Escape discards it. Invalid text stays in the field,
@@ -42,6 +43,7 @@ const field = useFieldText(
 );
 const problem = computed(() => props.problemOf(field.text));
 const wrong = computed(() => problem.value !== '');
+useFitting(useTemplateRef<HTMLElement>('box'), () => field.text);
 watchEffect(() => input.value?.setCustomValidity(field.problem()));
 
 function leave(event: FocusEvent): void {
@@ -79,7 +81,7 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
       >{{ shownLabel ?? label }}<span v-if="note" class="small soft">{{ note }}</span></label
     >
     <UiTip :text="problem || tip" side="left" :held="wrong && field.hasFocus">
-      <span class="field" :class="{ wrong }">
+      <span ref="box" class="field" :class="{ wrong }">
         <input
           :id="id"
           ref="input"
@@ -120,6 +122,10 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
 
 input {
   text-align: right;
+}
+
+[data-tight] .unit {
+  display: none;
 }
 
 /* A value that is assumed looks different from one that was entered. */
