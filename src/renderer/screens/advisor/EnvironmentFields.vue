@@ -14,7 +14,7 @@ import type { InputName } from '../../../shared/predict/evidence';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import PlacesButton from '../../widgets/ui/PlacesButton.vue';
-import { WRITE_LIMITS } from '../../widgets/ui/settingField';
+import { RATE_NOTES, WRITE_LIMITS } from '../../widgets/ui/settingField';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import TraitFields from '../../widgets/ui/TraitFields.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
@@ -213,6 +213,7 @@ const unusedTails = computed(() =>
     <NumberField
       v-model="writeRate"
       label="Write rate"
+      :note="hasSystem ? undefined : RATE_NOTES.writeRate"
       unit="/s"
       :min="0"
       :max="MAX_WRITES_PER_SECOND"
@@ -223,6 +224,7 @@ const unusedTails = computed(() =>
       v-if="!hasSystem"
       v-model="load"
       label="Client load"
+      :note="RATE_NOTES.load"
       unit="/s"
       :min="0"
       :max="MOST_LOAD"

@@ -23,7 +23,7 @@ import { leavePopover } from '../../state/view/typedText';
 import { useViewStore } from '../../state/view/viewStore';
 import NumberField from '../ui/NumberField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
-import { numberLimits, settingNumberField } from '../ui/settingField';
+import { numberLimits, RATE_NOTES, settingNumberField } from '../ui/settingField';
 import SystemField from '../ui/SystemField.vue';
 import TraitFields from '../ui/TraitFields.vue';
 import UiTip from '../ui/UiTip.vue';
@@ -61,6 +61,10 @@ const system = computed({ get: () => tuning.system, set: tuning.planSystem });
 /** Returns the reason why the selected system does not support a setting, or null if it does. */
 const fixed = (setting: keyof ClusterSettings): string | null => whyNotSet(setting, tuning.system);
 
+const loadTip = computed(() => {
+  const demonstrates = isDemonstrationLoad(tuning.entered) ? ' The default only demonstrates commits.' : '';
+  return `${SETTINGS.load.about}${demonstrates}`;
+});
 const writeRate = computed(() => tuning.entered.writesPerSecond ?? null);
 /** The write rate that applies while its field is empty. */
 const impliedRate = computed(() => describeLive({ ...tuning.wanted, writesPerSecond: null }).writesPerSecond);
@@ -112,16 +116,16 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
             v-model="load"
             v-bind="numberLimits('load')"
             label="Load"
-            :note="isDemonstrationLoad(tuning.entered) ? 'a demonstration' : undefined"
+            :note="RATE_NOTES.load"
             :disabled="fixed('clientLoadPerSecond') !== null"
-            :tip="fixed('clientLoadPerSecond') ?? SETTINGS.load.about"
+            :tip="fixed('clientLoadPerSecond') ?? loadTip"
           >
             <LoadDetails :disabled="fixed('clientLoadPerSecond') !== null" />
           </NumberField>
           <NumberField
             :model-value="writeRate ?? impliedRate"
             label="Write rate"
-            note="not injected"
+            :note="RATE_NOTES.writeRate"
             unit="/s"
             :optional="threeDigits(impliedRate)"
             :empty="writeRate === null"
@@ -166,7 +170,7 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
 
 .form {
   display: grid;
-  grid-template-columns: 110px 170px;
+  grid-template-columns: 116px 170px;
   align-items: center;
   gap: 8px 12px;
   max-height: var(--reka-popover-content-available-height);

@@ -7,6 +7,9 @@ export const WRITE_LIMITS = {
   p99: { unit: 'ms', min: 0, max: 20_000, step: 1 },
 } as const;
 
+/** The notes that tell the two rates apart, wherever both have a field. */
+export const RATE_NOTES = { load: 'affects downtime', writeRate: 'affects advice only' } as const;
+
 export function settingField(id: SettingId) {
   const { label, about } = SETTINGS[id];
   return { label, tip: about };
