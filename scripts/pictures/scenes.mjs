@@ -124,11 +124,13 @@ export const SCENES = {
     await press(page, /None of them/);
     await page.getByText('Correct: None of them').waitFor();
   },
-  map: async (page) => {
+  sweep: async (page) => {
     await press(page, 'Experiments');
     await press(page, /^How wide must the range be/);
     await page.getByRole('status').getByText('36 cells, 180 000 trials').waitFor();
-    await page.getByRole('gridcell', { name: /width 350 ms, Latency 15 ms/ }).focus();
+    await page.getByRole('application').focus();
+    for (const key of [...Array(6).fill('ArrowRight'), 'ArrowDown', 'ArrowDown'])
+      await page.keyboard.press(key);
   },
   references: async (page) => {
     await press(page, 'Experiments');

@@ -23,18 +23,18 @@ type AxisValues = Parameters<typeof cellAt>[0][number] & Partial<Pick<SweepAxis,
 /** A chart with more lines than this starts as a map. */
 const USUAL_LINES = 6;
 export const MOST_LINES = 24;
+const SHORTEST_CURVE = 3;
 
 /**
- * Returns the default layout: longest axis horizontal, next longest vertical, and the rest in their order. Of two equally
- * long axes, the cluster size is the one that names the lines.
+ * Returns the default layout: longest axis horizontal, next longest vertical, and the rest in their order. A few cluster
+ * sizes name the lines, unless the other axis is too short for a curve.
  */
 export function arrange(axes: readonly AxisValues[]): Arrangement {
-  const byLength = axes.map(({ parameter, values }, i) => ({
-    i,
-    length: values.length,
-    isSize: Number(parameter === 'nodes'),
-  }));
-  byLength.sort((a, b) => b.length - a.length || a.isSize - b.isSize || b.i - a.i);
+  const byLength = axes.map(({ parameter, values: { length } }, i) => {
+    const namesLines = parameter === 'nodes' && length <= USUAL_LINES;
+    return { i, length: namesLines ? Math.min(length, SHORTEST_CURVE - 0.5) : length };
+  });
+  byLength.sort((a, b) => b.length - a.length || b.i - a.i);
   const [columns = 0, rows = null, ...others] = byLength.map(({ i }) => i);
   const [panels = null, fourth] = others.sort((a, b) => a - b);
   const shape = lineCount(axes, { rows, panels }) <= USUAL_LINES ? 'lines' : 'map';

@@ -188,7 +188,7 @@ describe('a simulated sweep', () => {
     expect((await loadSweepCell(folder, { sweepId: log.sweepId, cell: 5 })).trials).toHaveLength(120);
 
     const exported = async (kind: SweepExportKind) => {
-      const file = await exportSweep(folder, { sweepId: log.sweepId, kind }, async (sweeps, sweepId) =>
+      const file = await exportSweep(folder, { sweepId: log.sweepId, kind }, async (sweeps, { sweepId }) =>
         sweepReportPage(await readSweepReport(sweeps, sweepId)),
       );
       const pieces: string[] = [];

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { nextTick } from 'vue';
-import { click, oneWindow, settle, type, type OpenWindow } from '../support';
+import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';
 
-const { start, lastCall } = oneWindow();
+const { start, opened, lastCall } = oneWindow();
 const experiments = async (): Promise<OpenWindow> => {
   const open = await start({ screen: 'experiments' });
   await open.pass(1500);
@@ -13,6 +13,8 @@ const experiments = async (): Promise<OpenWindow> => {
 const cells = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('[data-cell]')];
 const labelled = (pattern: RegExp): HTMLElement =>
   cells().find((cell) => pattern.test(cell.getAttribute('aria-label') ?? ''))!;
+
+const showMap = (): Promise<void> => click(opened().button(/^Map$/));
 
 function load(file: File): void {
   const input = document.querySelector('input[type="file"][aria-label="Sweep or experiment file"]')!;
@@ -65,10 +67,11 @@ describe('the Experiments screen', () => {
     });
   });
 
-  it('fills in a map two clicks from launch, cell by cell, and outlines the recommended ranges', async () => {
+  it('fills in a map cell by cell, and outlines the recommended ranges', async () => {
     const { button, pass, text } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(99);
+    await showMap();
     expect(cells()).toHaveLength(36);
     expect(text()).toMatch(/\d+ of 180\s000 trials · .* per second · .* left/);
     expect(labelled(/no trials yet/)).toBeDefined();
@@ -97,6 +100,7 @@ describe('the Experiments screen', () => {
     await expect.poll(text).toContain('Each cell keeps the loss');
     await click(button('Start sweep'));
     await pass(1000);
+    await showMap();
     labelled(/^Latency 1 ms \(p99 2\)/).focus();
     await settle();
     expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(/Loss\s*5\.0%/);
@@ -106,6 +110,7 @@ describe('the Experiments screen', () => {
     const { button, pass, text } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
+    await showMap();
     const first = cells().find((cell) => cell.getAttribute('tabindex') === '0')!;
     first.focus();
     first.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
@@ -124,6 +129,7 @@ describe('the Experiments screen', () => {
     const { button, pass } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
+    await showMap();
     labelled(/ 650 ms, Latency 15 ms/).focus();
     await settle();
     expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(
@@ -136,6 +142,7 @@ describe('the Experiments screen', () => {
     lab.sweeps.untriable.add(3);
     await click(button('How wide must the range be?'));
     await pass(4000);
+    await showMap();
     expect(text()).toContain('1 cell failed');
     const failed = labelled(/failed\. No leader lasts\./);
     expect(failed.textContent).toContain('fail');
@@ -153,6 +160,7 @@ describe('the Experiments screen', () => {
     const { button, pass, press } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
+    await showMap();
     await click(labelled(/width 50 ms, Latency 15 ms/));
     await click(button('Apply to the live cluster'));
     expect(lastCall('retune')).toMatchObject({
@@ -213,6 +221,7 @@ describe('the Experiments screen', () => {
       const { pass, text } = await threeStarted();
       await click(document.querySelector('[aria-label="Running sweep"] .name')!);
       await pass(3000);
+      await showMap();
       expect(text()).toContain('36 cells, 180 000 trials');
       expect(cells()).toHaveLength(36);
       expect(labelled(/no trials yet/)).toBeUndefined();
@@ -278,6 +287,39 @@ describe('the Experiments screen', () => {
     await click(button('Pin Servers'));
     expect(button('Pin Servers').getAttribute('aria-pressed')).toBe('true');
     expect(text()).not.toContain('No sweeps match your search');
+  });
+
+  it('draws a line per latency, whose cells are reachable by keyboard, and exports the report as it is drawn', async () => {
+    const { button, pass, text } = await experiments();
+    await click(button('How wide must the range be?'));
+    await pass(4000);
+    expect(text()).toMatch(/latency 2 ms ?latency 5 ms ?latency 15 ms ?latency 30 ms/);
+    for (const key of ['ArrowRight', 'ArrowRight', 'ArrowDown', 'ArrowDown']) {
+      document.querySelector('[role="application"]')!.dispatchEvent(new KeyboardEvent('keydown', { key }));
+      await settle();
+    }
+    expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(
+      /50 ms ?Latency ?15 ms/,
+    );
+    await showMap();
+    await click(button('More export options'));
+    await click(button(/^Report/));
+    expect(lastCall('exportSweep')).toMatchObject({ kind: 'report', arrangement: { shape: 'map' } });
+  });
+
+  it('says in a cell’s details why its range is left out', async () => {
+    const { button, field, pass } = await experiments();
+    await choose('Parameter 1', 'Election timeout');
+    await type(field('Values of Election timeout'), '120-300, 150-300, 300-600');
+    await click(button('Start sweep'));
+    await pass(4000);
+    document
+      .querySelector('[role="application"]')!
+      .dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));
+    await settle();
+    expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toContain(
+      'This range is left out of the recommendation, because it starts below the current minimum of 150 ms',
+    );
   });
 
   it('draws a one-parameter sweep as a line whose values are reachable by keyboard', async () => {

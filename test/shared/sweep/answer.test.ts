@@ -47,6 +47,20 @@ describe('the answer of a sweep over ranges', () => {
     expect(why).not.toMatch(/more trials|no wider/);
   });
 
+  it('says why it leaves out a range below the current minimum, or one that only looks better', () => {
+    const p99Of = { 120: 300, 150: 450, 160: 350, 300: 800 };
+    const { headline, why } = answer(
+      { electionTimeout: '120-300,150-300,160-400,300-600' },
+      (minMs) => withBest(p99Of[minMs], 0),
+      'split',
+      (minMs) => ({ risk: minMs === 160 ? 'unstable' : null, isFragile: false }),
+    );
+    expect(headline).toBe('Use 150–300 ms.');
+    expect(why).toContain(
+      '120–300 ms is left out, because it starts below the current minimum of 150 ms, and so survives only shorter pauses. 160–400 ms is left out, because it is predicted not to keep a stable leader.',
+    );
+  });
+
   it('does not join latencies into a span if one between them has another range', () => {
     const { headline } = answer({ timeoutWidth, latency: '1,2,5,15' }, (width, latency) =>
       withBest(width, latency === 5 ? 350 : 150),

@@ -1,11 +1,50 @@
 import { describe, expect, it } from 'vitest';
-import { arrange, axisIn, panelsOf, putAxis, type Arrangement } from '../../../src/shared/sweep/arrangement';
+import {
+  arrange,
+  axisIn,
+  drawsLines,
+  panelsOf,
+  putAxis,
+  type Arrangement,
+} from '../../../src/shared/sweep/arrangement';
 
 const axis = (length: number) => ({ values: Array.from({ length }, (_, i) => String(i)) });
 
 describe('the arrangement of a sweep’s axes', () => {
   it('puts the longest axis horizontally and the next longest vertically', () => {
-    expect(arrange([axis(3), axis(8), axis(5)])).toEqual({ columns: 1, rows: 2, panels: 0, held: null });
+    expect(arrange([axis(3), axis(8), axis(5)])).toEqual({
+      shape: 'map',
+      columns: 1,
+      rows: 2,
+      panels: 0,
+      held: null,
+    });
+  });
+
+  it('draws up to six series as lines by default, and more only if that is chosen', () => {
+    const isLines = (lengths, chosen = {}) => {
+      const axes = lengths.map(axis);
+      return drawsLines(axes, { ...arrange(axes), ...chosen });
+    };
+    expect(
+      [
+        [9, 6],
+        [9, 3, 2],
+        [9, 7],
+        [9, 4, 2],
+      ].map((lengths) => isLines(lengths)),
+    ).toEqual([true, true, false, false]);
+    expect(
+      [
+        [30, 24],
+        [30, 25],
+      ].map((lengths) => isLines(lengths, { shape: 'lines' })),
+    ).toEqual([true, false]);
+  });
+
+  it('gives each of a few cluster sizes a line, unless the other axis has only two values', () => {
+    const nodes = { ...axis(4), parameter: 'nodes' as const };
+    expect([arrange([axis(3), nodes]).columns, arrange([axis(2), nodes]).columns]).toEqual([0, 1]);
   });
 
   it('has no rows for one axis, and holds a fourth at its first value', () => {

@@ -11,7 +11,7 @@ const overMinimums = {
 };
 
 describe('the knee outlined on a heatmap', () => {
-  const arrangement = arrange(sweep.axes);
+  const arrangement = { ...arrange(sweep.axes), shape: 'map' as const };
   const split = metricOf('split', METRICS);
 
   it('is sought along a setting that operators choose, not a property of the network', () => {

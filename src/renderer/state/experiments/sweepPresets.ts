@@ -9,7 +9,7 @@ export interface SweepPreset {
   readonly id: string;
   readonly question: string;
   readonly about: string;
-  /** The metric that the sweep's result map shows initially. */
+  /** The metric that the sweep's chart shows initially. */
   readonly metric: MetricId;
   /** The sweep for a default cluster. `sweepFor` gives it the cluster on Live. */
   readonly sweep: SweepInput;

@@ -232,7 +232,7 @@ export const useSweepStore = defineStore('sweep', () => {
     const sweepId = openId.value;
     if (sweepId === null) return;
     const known = open.value?.cells[number] ?? null;
-    // A cell without trials has no run to open; its status is shown beside the map.
+    // A cell without trials has no run to open; its status is shown beside the chart.
     if (known === null || known.summary.trials === 0) return;
     const turn = nextOpening();
     await lab.attempt(async (api) => {
