@@ -75,7 +75,11 @@ export default defineConfig({
           name: 'window',
           include: ['test/renderer/**/*.test.ts'],
           environment: 'happy-dom',
-          setupFiles: [...COMPUTING.setupFiles, 'test/renderer/withoutDevtools.ts'],
+          setupFiles: [
+            ...COMPUTING.setupFiles,
+            'test/renderer/withoutDevtools.ts',
+            'test/renderer/asWindow.ts',
+          ],
         },
       },
       ...['processes', 'e2e', 'desktop', 'realtime'].map((name) => ({

@@ -1,5 +1,6 @@
-import { parentPort } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
+import { setAudience } from '../shared/basics/audience';
 import { cancellable } from '../lab/predict/cancellation';
 import type { PredictCalls } from '../lab/predict/predict';
 import type { ReplayCalls } from '../lab/replay/replayInThread';
@@ -10,6 +11,7 @@ import { TOOLS } from './toolList';
 /** Port on which this worker thread answers the calls of a `WorkerThread`. */
 const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
+if (workerData === 'window') setAudience('window');
 
 // Prediction code is imported on demand, because a simulation starts one worker thread per processor.
 const answers: ThreadAnswers<PredictCalls & ReplayCalls & SimulateCalls> = {

@@ -8,7 +8,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { stretchOf, trialWaits } from '../../shared/experiment/stretching';
 import { electionMs } from '../../shared/experiment/trialCap';
-import { rateWithDelay } from '../../shared/predict/addedDelay';
+import { howNotToFlush, rateWithDelay } from '../../shared/predict/addedDelay';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Governor } from './concurrency';
 
@@ -159,9 +159,7 @@ export class DelayGovernor implements Governor {
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;
     if (this.#slowRounds < SLOW_AFTER || this.#hasToldSlow) return null;
     this.#hasToldSlow = true;
-    const disk = flushes
-      ? ' So can flushes to a slow disk: leave out --durability fsync, or turn off Flush to disk in the window.'
-      : '';
+    const disk = flushes ? ` So can flushes to a slow disk: ${howNotToFlush()}.` : '';
     return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. Close other programs, or lower the load. A low latency or a narrow range can also be the cause.${disk}`;
   }
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
+import { audience } from '../../shared/basics/audience';
 
 /** The worker thread's implementation of `Calls`. Any handler may be async, for example to import its code lazily. */
 export type ThreadAnswers<Calls> = {
@@ -55,7 +56,7 @@ export class WorkerThread<Calls extends object> {
   }
 
   #start(): Running<Calls> {
-    const worker = new Worker(this.#entry);
+    const worker = new Worker(this.#entry, { workerData: audience() });
     const calls = createBirpc<Calls>(
       {},
       {

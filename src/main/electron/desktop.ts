@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
 import { app, nativeTheme, powerSaveBlocker, session, type BrowserWindow } from 'electron';
+import { setAudience } from '../../shared/basics/audience';
 import { childSpawner } from '../../lab/spawn/childSpawner';
 import type { Spawner } from '../../lab/spawn/spawner';
 import { APP_ORIGIN } from '../../shared/contract/bridge';
@@ -93,6 +94,7 @@ async function openRemembered({
     runsFolder === undefined ? await firstRunsFolder(remembered.state.runsFolder, own, warn) : own;
   const spawner = await nodeSpawner(join(out, 'main/node.cjs'), log);
   const scenariosFolder = join(out, '../scenarios');
+  setAudience('window');
   const lab = await DesktopLab.open(first, (folder) =>
     openLab({
       host: 'electron',

@@ -1,3 +1,4 @@
+import { byAudience } from '../basics/audience';
 import { MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from '../basics/limits';
 import { isFormattedNumber, numberFormatOf, withDecimalPoint } from '../basics/numberFormat';
 import { durationMs, plainNumber } from '../basics/quantity';
@@ -111,10 +112,11 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
   const candidates = isSure || possible.length === 0 ? named : possible;
   if (candidates.length <= 1) return candidates[0];
   const choice = candidates.map(({ at }) => names[at] ?? '');
-  throw new LabError(
-    'bad-file',
-    `Several columns could hold the delays: ${choice.join(', ')}. Select one with empirical:FILE#${choice[0]}, or remove the others.`,
-  );
+  const remedy = byAudience({
+    terminal: `Select one with empirical:FILE#${choice[0]}, or remove the others.`,
+    window: 'Keep one, and remove the others.',
+  });
+  throw new LabError('bad-file', `Several columns could hold the delays: ${choice.join(', ')}. ${remedy}`);
 }
 
 /** Returns true if a column is mostly plausible delays and not a counter. Tolerates a few bad cells. */

@@ -1,3 +1,4 @@
+import { byAudience } from '../basics/audience';
 import { LabError } from '../basics/errors';
 import { duration, plural } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
@@ -46,8 +47,12 @@ export function readFioOutput(text: string, role: DelayRole, wanted?: string): M
     return [{ ...latency, label, number, buckets, isSync: latency === sync }];
   });
   if (measured.length === 0) {
+    const ofWrites = byAudience({
+      terminal: ` If it ran with --sync=1, each write includes a sync: use empirical:FILE#${WRITES}.`,
+      window: '',
+    });
     throw refusal(
-      `This fio output has no sync latencies: it ran without --fdatasync or --fsync, or is older than 3.5. Run ${COMMAND} on the disk that holds the log. If it ran with --sync=1, each write includes a sync: use empirical:FILE#${WRITES}.`,
+      `This fio output has no sync latencies: it ran without --fdatasync or --fsync, or is older than 3.5. Run ${COMMAND} on the disk that holds the log.${ofWrites}`,
     );
   }
   const ranked = rankedIfDifferent(measured);

@@ -1,3 +1,4 @@
+import { byAudience } from '../basics/audience';
 import { LabError } from '../basics/errors';
 import { duration, plural } from '../basics/format';
 import { leaderChangesIn, PEER_ROUND_TRIP, uptimeIn, WAL_FSYNC } from './etcdMetrics';
@@ -86,8 +87,9 @@ function chooseHistogram(names: readonly string[], role: DelayRole, wanted?: str
   const problem =
     matching.length > 0 ? 'There are several histograms' : `There is no histogram ${missing}. The file has`;
   const more = choices.length > MAX_LISTED ? ` and ${choices.length - MAX_LISTED} more` : '';
-  throw new LabError(
-    'bad-file',
-    `${problem}: ${choices.slice(0, MAX_LISTED).join(', ')}${more}. Select one with empirical:FILE#NAME.`,
-  );
+  const remedy = byAudience({
+    terminal: 'Select one with empirical:FILE#NAME.',
+    window: 'Load a file with only the one to use.',
+  });
+  throw new LabError('bad-file', `${problem}: ${choices.slice(0, MAX_LISTED).join(', ')}${more}. ${remedy}`);
 }

@@ -1,3 +1,4 @@
+import { flagHint } from '../basics/audience';
 import { LabError } from '../basics/errors';
 import { duration, inSeries, perDay, plural } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
@@ -77,7 +78,7 @@ function notAllDelays({ message, index }: StallLine, role: 'latency' | 'write'):
       : 'That is not network latency: use ping output instead.';
   return new LabError(
     'bad-file',
-    `This is a log, and line ${index + 1} reports a ${message.name}. ${instead} Pass the log to the advisor as stalls (advise --stall empirical:FILE).`,
+    `This is a log, and line ${index + 1} reports a ${message.name}. ${instead} Pass the log to the advisor as stalls${flagHint('advise --stall empirical:FILE')}.`,
   );
 }
 
@@ -104,7 +105,7 @@ function rateOf(
   stalls: readonly Stall[],
   times: readonly (number | null)[],
 ): { spanMs?: number; note: string } {
-  const enter = 'so enter the stalls per day (--stalls-per-day), or a default rate is assumed';
+  const enter = `so enter the stalls per day${flagHint('--stalls-per-day')}, or a default rate is assumed`;
   if (stalls.some(({ atMs }) => atMs === null)) return { note: `timestamps are missing or mixed, ${enter}` };
   const sorted = times.filter((ms) => ms !== null).sort((a, b) => a - b);
   const coveredMs = (sorted.at(-1) ?? 0) - (sorted[0] ?? 0);
@@ -114,6 +115,8 @@ function rateOf(
   const spanMs = coveredMs * servers;
   const rate = `${perDay((stalls.length * MS_PER_DAY) / spanMs)}${servers > 1 ? ` on each of ${servers} servers` : ''}`;
   const caveat =
-    coveredMs < MS_PER_DAY ? ', extrapolated to the whole day (--stalls-per-day overrides it)' : '';
+    coveredMs < MS_PER_DAY
+      ? `, extrapolated to the whole day${flagHint('--stalls-per-day overrides it')}`
+      : '';
   return { spanMs, note: `${covered}, which gives ${rate}${caveat}` };
 }

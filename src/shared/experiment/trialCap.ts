@@ -1,3 +1,4 @@
+import { flagHint } from '../basics/audience';
 import { serverIds } from '../basics/ids';
 import { medianOf } from '../delays/delayTail';
 import { typicalLink } from '../delays/places';
@@ -67,6 +68,6 @@ export function whyCapIsTooShort(experiment: Experiment): string | null {
   const remedy =
     leastMs > MAX_TRIAL_MS
       ? 'No cap is that long: shorten the outage or the timeouts.'
-      : `Raise the cap (--trial-cap, or trialCapMs in a file), for example to ${defaultCapMs(experiment)} ms.`;
+      : `Raise the cap${flagHint('--trial-cap, or trialCapMs in a file')}, for example to ${defaultCapMs(experiment)} ms.`;
   return `The time cap of ${trialCapMs} ms would cut off the first election, which can end after ${leastMs} ms. ${remedy}`;
 }

@@ -1,4 +1,5 @@
-import { duration, inSeries, rangeInWords } from '../basics/format';
+import { byAudience, flagHint } from '../basics/audience';
+import { capitalised, duration, inSeries, rangeInWords } from '../basics/format';
 import { HARMLESS_LATENESS_MS, slowWriteMs, collidingRange } from '../cluster/contamination';
 import { splitProbability } from '../cluster/splitProbability';
 import { medianOf } from '../delays/delayTail';
@@ -120,12 +121,17 @@ export function narrowRangesWarning(all: readonly DelayedExperiment[]): string |
   const named = `${inSeries([...ranges])} ${ranges.size === 1 ? 'is' : 'are'} too narrow for this machine to measure${where}.`;
   if (flushMs > BUSY_FROM_MS) {
     const remedy = narrow.some(({ experiment }) => experiment.fast === true)
-      ? 'Leave out --durability fsync, or turn off Flush to disk in the window: fast mode then'
-      : 'Use a simulation, or for leader crashes fast mode (--fast), which';
+      ? `${capitalised(howNotToFlush())}: fast mode then`
+      : `Use a simulation, or for leader crashes fast mode${flagHint('--fast')}, which`;
     return `${named} The disk is the cause: a flush takes ${duration(flushMs)} or more, and delays every vote request. ${remedy} charges each write ${ASSUMED_WRITE.ms} ms instead of flushing it.`;
   }
   return (
     `${named} Its timers and disk delay a vote request by about ${duration(delayMs)}, so the split-vote rate describes the machine ` +
     `as well as the range. ${ifBusy}For the range alone, ${isDisk ? 'use fast mode without flushing, set durability to memory, or ' : ''}use a simulation.`
   );
+}
+
+/** Says how a fast measurement avoids flushes, as a clause. */
+export function howNotToFlush(): string {
+  return byAudience({ terminal: 'leave out --durability fsync', window: 'turn off Flush to disk' });
 }

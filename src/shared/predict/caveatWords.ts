@@ -1,3 +1,4 @@
+import { byAudience, flagHint } from '../basics/audience';
 import { percentTick, predictedPerDay, rangeInWords, threeDigits, type RangeMs } from '../basics/format';
 import { loadInWords } from '../cluster/load';
 import type { CommonSettings } from '../cluster/settings';
@@ -10,20 +11,24 @@ import { instabilityInWords } from './stability';
 
 export const JITTER = `±${percentTick(USUAL_JITTER)} of jitter`;
 
-/** Formats the caveats for the terminal and reports. */
+/** Formats the caveats as sentences. */
 export function caveatsInWords({ withJitter, onOwnTicks }: RateCaveats, range: RangeMs): string[] {
   const splits = (rate: OtherRate): string =>
     `${rangeInWords(range)} is predicted to split ${splitVotesInWords(rate)} of elections`;
   const sentences: string[] = [];
   if (withJitter !== undefined) {
-    const flag =
-      withJitter.jitterMs === null ? 'see --jitter' : `--jitter ${threeDigits(withJitter.jitterMs)}`;
-    sentences.push(`A constant latency is the best case: with ${JITTER} (${flag}), ${splits(withJitter)}.`);
+    const ms = withJitter.jitterMs === null ? null : threeDigits(withJitter.jitterMs);
+    const how = byAudience(
+      ms === null
+        ? { terminal: 'see --jitter', window: 'see Jitter' }
+        : { terminal: `--jitter ${ms}`, window: `Jitter: ±${ms} ms` },
+    );
+    sentences.push(`A constant latency is the best case: with ${JITTER} (${how}), ${splits(withJitter)}.`);
   }
   if (onOwnTicks !== undefined) {
     const apart = onOwnTicks === null ? 'they can split far fewer votes' : splits(onOwnTicks);
     sentences.push(
-      `All servers tick together here. With separate ticks, as on separate hosts (--timer-phase own), ${apart}.`,
+      `All servers tick together here. With separate ticks, as on separate hosts${flagHint('--timer-phase own')}, ${apart}.`,
     );
   }
   return sentences;

@@ -1,3 +1,4 @@
+import { byAudience } from '../basics/audience';
 import { duration } from '../basics/format';
 import { longerThan } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
@@ -10,14 +11,14 @@ export interface Survival {
   readonly currentPauseMs?: number | undefined;
   /** The duration of the stalls that the figures include. */
   readonly stall: Distribution;
-  /** The field of the window that takes the episode, if the text is also shown there. */
+  /** The field of the window that takes the episode. */
   readonly field?: string;
 }
 
 /** Returns a warning if an episode of slow pings outlasts the pause that the leader survives now or after a change. */
 export function episodeWarning(
   episode: Episode | undefined,
-  { survivesPauseMs, currentPauseMs = survivesPauseMs, stall, field }: Survival,
+  { survivesPauseMs, currentPauseMs = survivesPauseMs, stall, field = 'Stall duration' }: Survival,
 ): string | null {
   if (episode === undefined || episode.pauseMs <= Math.min(survivesPauseMs, currentPauseMs)) return null;
   const isEntered = longerThan(episode.pauseMs - 1, stall) >= 0.5;
@@ -29,6 +30,6 @@ export function episodeWarning(
   const stallMs = Math.ceil(episode.pauseMs / step) * step;
   const found = `${episodeInWords(episode)} That is longer than the ${duration(survivesPauseMs)} pause that the leader survives, and no faster heartbeat cures it.`;
   if (isEntered) return found;
-  const where = field === undefined ? '' : `, or ${field} in the window`;
-  return `${found} The figures treat delays and losses as independent, so enter the episode as a stall: --stall ${stallMs}${where}.`;
+  const how = byAudience({ terminal: `--stall ${stallMs}`, window: `${stallMs} ms as ${field}` });
+  return `${found} The figures treat delays and losses as independent, so enter the episode as a stall: ${how}.`;
 }

@@ -1,15 +1,21 @@
+import { byAudience } from '../basics/audience';
 import { rangeInWords } from '../basics/format';
 import { TRAIT_KEYS, type TraitKey, type Traits } from '../cluster/traits';
 
 /** This file words the advice that holds for traits which the user has not stated (docs/prediction.md). */
 
 const TRAITS = {
-  transport: { adverbial: 'over TCP', noun: 'TCP', without: 'over UDP', flag: '--transport udp' },
+  transport: {
+    adverbial: 'over TCP',
+    noun: 'TCP',
+    without: 'over UDP',
+    statement: { terminal: '--transport udp', window: 'Transport: UDP' },
+  },
   blockingWrites: {
     adverbial: 'if heartbeats wait for writes',
     noun: 'blocking writes',
     without: 'without blocking writes',
-    flag: '--no-blocking-writes',
+    statement: { terminal: '--no-blocking-writes', window: 'Blocking writes: off' },
   },
 } as const satisfies Record<TraitKey, unknown>;
 
@@ -41,9 +47,9 @@ export function underTraits(traits: readonly TraitKey[]): string {
 /** Formats the absence of a trait as an adverbial, such as "over UDP". */
 export const withoutTrait = (key: TraitKey): string => TRAITS[key].without;
 
-/** Formats the absence of traits with the flags that state it, such as "over UDP (--transport udp)". */
+/** Formats the absence of traits with the flags or fields that state it, such as "over UDP (--transport udp)". */
 export function ruledOutInWords(traits: readonly TraitKey[]): string {
-  return traits.map((key) => `${TRAITS[key].without} (${TRAITS[key].flag})`).join(' and ');
+  return traits.map((key) => `${TRAITS[key].without} (${byAudience(TRAITS[key].statement)})`).join(' and ');
 }
 
 /** Formats the end of the sentence on what suffices without some traits: "150–450 ms is enough". */

@@ -1,3 +1,4 @@
+import { flagHint } from '../basics/audience';
 import { duration } from '../basics/format';
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from './runStatistics';
@@ -33,6 +34,6 @@ function preVoteAloneInWords(
 ): string | null {
   const disrupted = (rejoin?.leaderDeposed.successes ?? 0) + (spurious?.elections ?? 0);
   return system === undefined && cluster.preVote && !cluster.checkQuorum && disrupted > 0
-    ? 'With PreVote alone, a node with an up-to-date log can still depose a healthy leader. In thesis §9.6, voters that hear from a leader refuse; the built-in nodes do so only with CheckQuorum (--check-quorum).'
+    ? `With PreVote alone, a node with an up-to-date log can still depose a healthy leader. In thesis §9.6, voters that hear from a leader refuse; the built-in nodes do so only with CheckQuorum${flagHint('--check-quorum')}.`
     : null;
 }

@@ -1,3 +1,4 @@
+import { flagHint } from '../basics/audience';
 import { withDelayLabels } from '../delays/distribution';
 import type { Proportion } from '../basics/estimates';
 import { count, percent, plural } from '../basics/format';
@@ -35,7 +36,7 @@ export function splitVoteRateOf(trials: readonly Outcome[], earlier?: Proportion
 export function unknownOutcomesInWords({ successes, n, unknown = 0 }: Proportion): string | null {
   if (unknown === 0) return null;
   const which = `${count(unknown)} of ${plural(n, 'trial')} ${unknown === 1 ? 'was' : 'were'}`;
-  return `${which} capped before a split vote or a recovery, so between ${percent(successes / n)} and ${percent((successes + unknown) / n)} of the trials would have split. The rate’s interval allows for both. Raise the time cap (--trial-cap), or check that a leader can be elected.`;
+  return `${which} capped before a split vote or a recovery, so between ${percent(successes / n)} and ${percent((successes + unknown) / n)} of the trials would have split. The rate’s interval allows for both. Raise the time cap${flagHint('--trial-cap')}, or check that a leader can be elected.`;
 }
 
 interface SweepCell {

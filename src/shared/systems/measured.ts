@@ -1,3 +1,4 @@
+import { byAudience } from '../basics/audience';
 import { SYSTEMS } from '.';
 import { LabError } from '../basics/errors';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
@@ -58,8 +59,9 @@ export function systemSetting(system: MeasuredSystem, settings: ClusterSettings)
   if ('problem' in setting) return setting;
   const whyNot = whyNotRunnable(setting.timing);
   if (whyNot === null) return setting;
+  const command = byAudience({ terminal: `: raft-lab advise --for ${system} --present FILE`, window: '' });
   return {
-    problem: `${whyNot} For ${known.name}, that is an election timeout of at most ${longestRunnableMs(setting.elections)} ms. The advisor takes longer ones: raft-lab advise --for ${system} --present FILE.`,
+    problem: `${whyNot} For ${known.name}, that is an election timeout of at most ${longestRunnableMs(setting.elections)} ms. The advisor takes longer ones${command}.`,
   };
 }
 

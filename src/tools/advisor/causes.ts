@@ -1,3 +1,4 @@
+import { byAudience } from '../../shared/basics/audience';
 import { inSeries } from '../../shared/basics/format';
 import type { CauseName } from '../../shared/predict/causes';
 import type { EnvironmentInput } from '../../shared/predict/evidence';
@@ -43,18 +44,20 @@ const MODELED = {
   disk: {
     what: 'slow disk syncs',
     fix: 'Writes wait for them at any timeout: put the log on a faster or dedicated disk.',
-    measure: 'Measure the disk with fio, and load its output (--persist, or Environment in the window).',
+    measure: 'Measure the disk with fio, and load its output',
+    flags: '--persist',
   },
   network: {
     what: 'lost or late heartbeats',
     fix: 'Look for packet loss and congestion between the servers.',
-    measure: 'Measure the network with ping, and load its output (--latency, or Environment in the window).',
+    measure: 'Measure the network with ping, and load its output',
+    flags: '--latency',
   },
   stalls: {
     what: 'server stalls',
     fix: 'Look for CPU throttling, swapping, garbage collection and blocked I/O.',
-    measure:
-      'Measure how long and how often your servers pause, and enter that (--stall and --stalls-per-day, or Environment in the window).',
+    measure: 'Measure how long and how often your servers pause, and enter that',
+    flags: '--stall and --stalls-per-day',
   },
 } as const;
 
@@ -80,10 +83,11 @@ export function modeledCause(names: readonly CauseName[], request: Inputs): Caus
     const others = names.filter((name) => name !== found);
     return foundCause([found, ...others], request, assumed.length > 0 ? `, given ${assumption}` : '');
   }
+  const { measure, flags } = MODELED[first];
   return {
     verdict: 'find-cause',
     headline: `Measure the ${first} first`,
-    remedy: `The model’s elections come mostly from ${assumption}, and yours may differ. ${MODELED[first].measure}`,
+    remedy: `The model’s elections come mostly from ${assumption}, and yours may differ. ${measure} ${byAudience({ terminal: `(${flags})`, window: 'under Environment' })}.`,
     assumption,
   };
 }

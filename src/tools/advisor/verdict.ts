@@ -1,3 +1,4 @@
+import { byAudience, flagHint } from '../../shared/basics/audience';
 import {
   boundsInWords,
   count,
@@ -174,7 +175,7 @@ function kept(finding: Finding): Explained {
         : []),
       ...(isOurGoal
         ? [
-            `The limit of ${DEFAULT_GOAL.spuriousPerDay} per day is Raft Lab’s default goal; a healthy cluster has no unplanned elections. To find their cause, run raft-lab diagnose on the logs. To ask for fewer, lower the goal (--max-spurious-per-day).`,
+            `The limit of ${DEFAULT_GOAL.spuriousPerDay} per day is Raft Lab’s default goal; a healthy cluster has no unplanned elections. To find their cause, ${byAudience({ terminal: 'run raft-lab diagnose on the logs', window: 'open the logs in Diagnose' })}. To ask for fewer, lower the goal${flagHint('--max-spurious-per-day')}.`,
           ]
         : []),
       ...(isOurGoal || doubts.length > 0 ? [] : ['With these inputs, they meet the goals.']),

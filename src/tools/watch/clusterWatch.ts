@@ -1,7 +1,13 @@
 import { closeAll, findCluster, type EtcdCluster, type EtcdTarget } from './etcdDiscovery';
 import { adviseCommandOf } from './watchAdvice';
 import { DEFAULT_EVERY_MS, DEFAULT_METRICS_EVERY_MS, watchEtcd } from './watchEtcd';
-import { entryOfEvent, entryOfPause, sourceInWords, UNWATCHED_MEMBERS, watchedRows } from './watchWords';
+import {
+  entryOfEvent,
+  entryOfPause,
+  sourceInWords,
+  unwatchedMembersInWords,
+  watchedRows,
+} from './watchWords';
 import { LabError } from '../../shared/basics/errors';
 import type { LabApi } from '../../shared/contract/calls';
 import type { WatchEntry, WatchProgress, WatchRequest, WatchSummary } from '../../shared/contract/watching';
@@ -25,7 +31,7 @@ export class ClusterWatch {
         closeAll(cluster.endpoints);
         throw new LabError('busy', 'The watch was cancelled.');
       }
-      if ((cluster.voters ?? 0) > cluster.endpoints.length) notes.push(UNWATCHED_MEMBERS);
+      if ((cluster.voters ?? 0) > cluster.endpoints.length) notes.push(unwatchedMembersInWords());
       this.#watch = new RunningWatch(cluster, notes, signal);
     },
     watchProgress: async (knownEntries) => {

@@ -2,6 +2,7 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { EtcdEndpoint, type EndpointOptions } from './etcdEndpoint';
 import type { ListedMember } from './etcdGateway';
+import { optionName } from './optionNames';
 
 export interface EtcdTarget {
   readonly urls: readonly URL[];
@@ -27,7 +28,7 @@ export async function findCluster(target: EtcdTarget, onNote: (note: string) => 
   if (!('members' in list)) {
     throw new LabError(
       'bad-argument',
-      `--cluster needs the member list from the JSON gateway (${list.problem}). List every member in --endpoints instead.`,
+      `${optionName('cluster')} needs the member list from the JSON gateway (${list.problem}). List every member in ${optionName('endpoints')} instead.`,
     );
   }
   // The list comes from the server, so it must not move credentials from https to http.
@@ -38,7 +39,8 @@ export async function findCluster(target: EtcdTarget, onNote: (note: string) => 
         .find(({ protocol }) => protocol === 'https:' || protocol === list.protocol) ?? [],
   );
   const missing = `${list.members.length - urls.length} of ${list.members.length} members advertise no ${list.protocol}// client URL`;
-  if (urls.length === 0) throw new LabError('bad-argument', `${missing}. List them in --endpoints instead.`);
+  if (urls.length === 0)
+    throw new LabError('bad-argument', `${missing}. List them in ${optionName('endpoints')} instead.`);
   if (urls.length < list.members.length) onNote(`${missing}, and are not watched.`);
   return { endpoints: await reach(urls, target.options), voters };
 }

@@ -1,6 +1,7 @@
 import { Agent as HttpAgent, request, type ClientRequest, type IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { SecureContext } from 'node:tls';
+import { optionName } from './optionNames';
 import { messageOf } from '../../shared/basics/errors';
 
 export interface ConnectionOptions {
@@ -31,9 +32,12 @@ export interface HttpResponse {
 const MAX_RESPONSE_LENGTH = 8_000_000;
 
 /** Troubleshooting hints for TLS errors, matched against Node's error code and message. */
-const HINTS: readonly (readonly [RegExp, string])[] = [
-  [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, 'check --cacert'],
-  [/alert (?:bad certificate|certificate required|unknown ca)/, 'check --cert and --key'],
+const hints = (): (readonly [RegExp, string])[] => [
+  [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, `check ${optionName('cacert')}`],
+  [
+    /alert (?:bad certificate|certificate required|unknown ca)/,
+    `check ${optionName('cert')} and ${optionName('key')}`,
+  ],
   [/wrong version number|before secure TLS/, 'if this port has no TLS, use http://'],
 ];
 
@@ -99,7 +103,7 @@ export class HttpConnection {
     const reason = /SSL routines:[^:]*:([^:]+)/.exec(message)?.[1] ?? (message === '' ? code : message);
     if (this.#url.protocol === 'http:' && code === 'ECONNRESET')
       return `${reason}; if this port has TLS, use https://`;
-    const hint = HINTS.find(([sign]) => sign.test(`${code} ${message}`))?.[1];
+    const hint = hints().find(([sign]) => sign.test(`${code} ${message}`))?.[1];
     return hint === undefined ? reason : `${reason}; ${hint}`;
   }
 }

@@ -2,11 +2,12 @@ import { duration, plural, UNKNOWN } from '../../shared/basics/format';
 import type { WatchEntry, WatchSummary } from '../../shared/contract/watching';
 import { MIN_PAUSE_MS, type Pause } from './etcdPauses';
 import { UNKNOWN_LEADER } from './leadershipWatch';
+import { optionName } from './optionNames';
 import { electionsSeen, respondingMembers } from './watchAdvice';
 import type { TimedEvent, Watched, WatchedEndpoint } from './watchEtcd';
 
-export const UNWATCHED_MEMBERS =
-  'List all members in --endpoints, or use --cluster: the loss of an unwatched leader is seen one or two election timeouts late.';
+export const unwatchedMembersInWords = (): string =>
+  `List all members in ${optionName('endpoints')}, or use ${optionName('cluster')}: the loss of an unwatched leader is seen one or two election timeouts late.`;
 
 export function entryOfEvent(event: TimedEvent): WatchEntry {
   const member = event.leader === UNKNOWN_LEADER ? 'an unidentified member' : event.leader;

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { Redis, type RedisOptions } from 'ioredis';
+import { flagHint } from '../../shared/basics/audience';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { queueInWords, type QueueAddress } from '../../shared/sweep/queueAddress';
 import { readCaFile } from '../../lab/basics/caFile';
@@ -108,7 +109,7 @@ function noQueue(address: QueueAddress, reason: string): LabError {
   if (/certificate/i.test(reason)) {
     return new LabError(
       'io',
-      `The certificate of ${queue} is not trusted here (${reason}): provide the CA file that signed it (--cacert on the command line).`,
+      `The certificate of ${queue} is not trusted here (${reason}): provide the CA file that signed it${flagHint('--cacert')}.`,
     );
   }
   if (/^(NOAUTH|WRONGPASS)\b/.test(reason)) {

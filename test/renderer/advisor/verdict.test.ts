@@ -127,7 +127,7 @@ it('the advisor names the field that takes an episode of slow pings, and remembe
     `64 bytes from a: icmp_seq=${at} ttl=64 time=${at >= 200 && at < 203 ? 910 : 10} ms`;
   await chooseEtcd();
   await load('Network', Array.from({ length: 500 }, (_, at) => ping(at)).join('\n'));
-  expect(open.text()).toMatch(/3 pings in a row.*900 ms.*Stall to survive in the window/);
+  expect(open.text()).toMatch(/3 pings in a row.*900 ms as Stall to survive/);
   expect(windowPreferencesSchema.parse({ advisor: (await open.lab.preferences()).advisor }).advisor).toEqual(
     useAdvisorStore().inputs,
   );

@@ -1,3 +1,4 @@
+import { setAudience } from '../../../shared/basics/audience';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { defaultRunsFolder, writableFolder } from '../../../service/folders';
 import { openLab } from '../../openLab';
@@ -19,6 +20,7 @@ export const serve = command({
   },
   examples: ['serve --port 8080'],
   async run({ port, open }, _, { nodeEntry, rendererFolder, scenariosFolder }) {
+    setAudience('window');
     const lab = await openLab({
       host: 'browser',
       spawner: childSpawner(nodeEntry),

@@ -1,3 +1,4 @@
+import { byAudience } from '../../../shared/basics/audience';
 import { LabError } from '../../../shared/basics/errors';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { isMetricsPage } from '../../../shared/delays/prometheus';
@@ -9,14 +10,22 @@ import { MANUALS } from '../logs/recovery';
 const HEAD_LENGTH = 200_000;
 const DAMAGED_NAMED = 10;
 
-const adviseFor = (system: SystemId): string =>
-  `This looks like ${SYSTEMS[system].name}, whose logs are not diagnosed. To check its timeouts, run: raft-lab advise --for ${system} --elections-per-day N.`;
+/** Says how to ask the advisor: with these flags, or on its screen. */
+const advise = (flags: string, inWindow: string): string =>
+  byAudience({ terminal: `raft-lab advise ${flags}`, window: `open the Advisor, and ${inWindow}` });
+
+const adviseFor = (system: SystemId): string => {
+  const how = advise(`--for ${system} --elections-per-day N`, 'enter the elections that you observe');
+  return `This looks like ${SYSTEMS[system].name}, whose logs are not diagnosed. To check its timeouts, ${run(how)}.`;
+};
+
+const run = (how: string): string => byAudience({ terminal: `run: ${how}`, window: how });
 
 /** Patterns for input that is not a supported log, each with a hint on what to do instead. The first match wins. */
-const POINTERS: readonly (readonly [Pick<RegExp, 'test'>, string])[] = [
+const pointers = (): (readonly [Pick<RegExp, 'test'>, string])[] => [
   [
     { test: isMetricsPage },
-    'Metrics show no single election, but the advisor reads them: raft-lab advise --for SYSTEM --persist empirical:FILE.',
+    `Metrics show no single election, but the advisor reads them: ${advise('--for SYSTEM --persist empirical:FILE', 'load the file as Disk')}.`,
   ],
   [
     /\bdockerd\b|\bswarm\b/,
@@ -35,11 +44,17 @@ const POINTERS: readonly (readonly [Pick<RegExp, 'test'>, string])[] = [
     /leaderelection\.go/,
     "Lines from leaderelection.go are about a Kubernetes lease, not a Raft election: provide etcd's logs for that time.",
   ],
-  [/icmp_seq=/, 'The advisor reads ping output: raft-lab advise --for SYSTEM --latency empirical:FILE.'],
-  [/\bfio-\d/, 'The advisor reads fio output: raft-lab advise --for SYSTEM --persist empirical:FILE.'],
+  [
+    /icmp_seq=/,
+    `The advisor reads ping output: ${advise('--for SYSTEM --latency empirical:FILE', 'load the file as Network')}.`,
+  ],
+  [
+    /\bfio-\d/,
+    `The advisor reads fio output: ${advise('--for SYSTEM --persist empirical:FILE', 'load the file as Disk')}.`,
+  ],
   [
     /election.?(?:timeout|timer)|heartbeat.?interval|_multiplier/i,
-    'To check a configuration without logs, run: raft-lab advise --for SYSTEM --present FILE.',
+    `To check a configuration without logs, ${run(advise('--for SYSTEM --present FILE', 'paste it into Current configuration'))}.`,
   ],
 ];
 
@@ -52,7 +67,7 @@ export function unknownFormat(files: readonly LogFile[], ownExports: number): La
     damage === null ? [] : [plainLine(`${name} ${damage}.`)],
   );
   const lookalike = files.find((file) => file.lookalike !== undefined)?.lookalike;
-  const pointer = POINTERS.find(([sign]) =>
+  const pointer = pointers().find(([sign]) =>
     files.some(({ text }) => sign.test(text?.slice(0, HEAD_LENGTH) ?? '')),
   );
   const sentences = [

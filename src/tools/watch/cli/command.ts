@@ -1,7 +1,7 @@
 import { closeAll, findCluster } from '../etcdDiscovery';
 import { adviseCommandOf } from '../watchAdvice';
 import { DEFAULT_EVERY_MS, DEFAULT_METRICS_EVERY_MS, watchEtcd } from '../watchEtcd';
-import { sourceInWords, UNWATCHED_MEMBERS } from '../watchWords';
+import { sourceInWords, unwatchedMembersInWords } from '../watchWords';
 import { LabError } from '../../../shared/basics/errors';
 import { command, type Operands } from '../../../terminal/commandLine/command';
 import {
@@ -84,7 +84,7 @@ async function watchUntilInterrupted(flags: Values<typeof FLAGS>): Promise<numbe
     takeOff();
     closeAll(cluster.endpoints);
   });
-  if (watched.environment.members > cluster.endpoints.length) note(UNWATCHED_MEMBERS);
+  if (watched.environment.members > cluster.endpoints.length) note(unwatchedMembersInWords());
   const advise = adviseCommandOf(watched);
   print(flags.json ? JSON.stringify({ ...watched, advise }, null, 2) : watchedAsText(watched, advise));
   return 0;

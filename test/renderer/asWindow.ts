@@ -1,0 +1,3 @@
+import { setAudience } from '../../src/shared/basics/audience';
+
+setAudience('window');
