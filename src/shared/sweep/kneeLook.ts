@@ -89,7 +89,9 @@ function recommendedLook(
 }
 
 function outlined(axes: readonly SweepAxis[], along: number): string {
-  const others = axes.filter((_, i) => i !== along).map((other) => inSentence(axisLook(other).label));
+  const others = axes
+    .filter((_, i) => i !== along)
+    .map((other) => (other.parameter === 'nodes' ? 'cluster size' : inSentence(axisLook(other).label)));
   return others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
 }
 

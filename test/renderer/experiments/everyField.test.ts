@@ -126,7 +126,6 @@ describe.each(['virtual time', 'real processes'])('the sweep form in %s', (engin
       form.draft = first;
       await settle();
       await choose('Parameter 1', SETTINGS[id].label);
-      const isValid = form.unready === null;
       for (const { control, label, isSwitch } of controls()) {
         if (isSwitch && ['PreVote', 'CheckQuorum'].includes(label)) await click(control);
         if (!control.matches('input')) continue;
@@ -136,7 +135,7 @@ describe.each(['virtual time', 'real processes'])('the sweep form in %s', (engin
         expect([label, control.getAttribute('aria-invalid')]).toEqual([label, 'false']);
         if (control.value !== TYPED[label]) faults.push(`${id}: ${label} shows ${control.value}`);
         // Some settings rule out others, which the form says.
-        if (isValid && form.unready !== null) form.draft = before;
+        if (form.reading.sweep === null) form.draft = before;
         await settle();
       }
       if (form.unready !== null) {

@@ -59,6 +59,10 @@ const answer = computed(() => {
   return trialsDone === 0 ? null : sweepAnswer(sweep, cells, metric.value, state === 'done');
 });
 const capped = computed(() => cappedInSweep(props.view.sweep, props.view.cells));
+/** While trials are missing, it is too early to say that nothing is outlined. */
+const explainsOutlines = computed(
+  () => knee.value.sentence !== '' && (knee.value.cells.size > 0 || props.view.state !== 'running'),
+);
 const isShared = computed(() => props.view.machines !== null);
 const shown = computed(() => hovered.value ?? selected.value);
 </script>
@@ -104,7 +108,7 @@ const shown = computed(() => hovered.value ?? selected.value);
           @open="sweeps.showCell($event)"
         />
         <p v-if="capped !== null" class="warning-text small selectable">{{ capped }}</p>
-        <p v-if="knee.sentence !== ''" class="soft small">{{ knee.sentence }}</p>
+        <p v-if="explainsOutlines" class="soft small">{{ knee.sentence }}</p>
       </section>
       <CellReadout
         :axes="axes"
