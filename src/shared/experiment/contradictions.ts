@@ -1,5 +1,6 @@
 import { suitsProcesses } from './environment';
 import { KIND_TRAITS, kindsWith } from './experimentKinds';
+import { byAudience } from '../basics/audience';
 import { asClause } from '../basics/format';
 import { nodeLetter, type NodeId } from '../basics/ids';
 import { possibleLeaders } from './participants';
@@ -188,7 +189,7 @@ function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
   if (outage && (outageMs ?? DEFAULT_OUTAGE_MS) >= trialCapMs) {
     yield {
       path: [outageMs === null ? 'trialCapMs' : 'outageMs'],
-      message: 'the outage must end before the trial’s time cap: outageMs < trialCapMs',
+      message: `the outage must end before the trial’s time cap${byAudience({ terminal: ': outageMs < trialCapMs', window: '' })}`,
     };
   }
   if (observeMs !== null && !observes) {
@@ -218,7 +219,7 @@ function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
   if (kind === 'workload' && !hasClients(cluster) && whyNotKind(kind, fields.system) === null) {
     yield {
       path: ['cluster', 'clientLoadPerSecond'],
-      message: 'a workload needs clients: set clientLoadPerSecond above 0, or a number of clients',
+      message: `a workload needs clients: set ${byAudience({ terminal: 'clientLoadPerSecond', window: 'the client load' })} above 0, or a number of clients`,
     };
   }
 }

@@ -1,6 +1,5 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { freeParameters } from '../../../src/renderer/state/experiments/draft';
 import { useDraftStore } from '../../../src/renderer/state/experiments/draftStore';
 import { shownLinks } from '../../../src/renderer/widgets/ui/linkEdits';
 import { distributionLabel } from '../../../src/shared/delays/distribution';
@@ -8,7 +7,7 @@ import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
 import type { Sweep } from '../../../src/shared/sweep/sweep';
-import { choose, click, oneWindow, settle, type } from '../support';
+import { choose, click, oneWindow, selectOf, settle, type } from '../support';
 
 const { start, opened, lastCall } = oneWindow();
 
@@ -22,6 +21,9 @@ const TYPED: Record<string, string> = {
   'Per-node timeouts': '1:130-140',
   'Unequal logs': '2:1',
   'Trials per cell': '7',
+  'Precision ±': '2',
+  'Min trials': '50',
+  'Max trials': '900',
   Nodes: '7',
   'Minimum election timeout': '120',
   'Maximum election timeout': '410',
@@ -47,7 +49,13 @@ const TYPED: Record<string, string> = {
 };
 
 /** How a cell holds the fields that are not a setting by the same name. */
-const READERS: Record<string, (cell: Experiment) => unknown> = {
+const READERS: Record<string, (cell: Experiment, stop) => unknown> = {
+  Engine: ({ engine }) => (engine === 'simulation' ? 'virtual time' : 'real processes'),
+  'Stopping rule': (_, stop) => ('trials' in stop ? 'fixed trial count' : 'target precision'),
+  Metric: (_, stop) => stop.downtime ?? 'split',
+  'Precision ±': (_, stop) => stop.halfWidthMs ?? `${100 * stop.halfWidth}%`,
+  'Min trials': (_, stop) => stop.minTrials,
+  'Max trials': ({ trials }) => trials,
   Type: ({ kind }) => kind,
   'Trials per cell': ({ trials }) => trials,
   Seed: ({ seed }) => seed,
@@ -58,40 +66,40 @@ const READERS: Record<string, (cell: Experiment) => unknown> = {
   Jitter: ({ cluster }) => `±${shownLinks(cluster).jitterMs}`,
 };
 
-const CONTROLS = 'input[type="text"], select, [role="switch"]';
+const CONTROLS = 'input[type="text"], select, [role="switch"], .segments';
 const SECTIONS = ['Trial', 'Stopping rule', 'Base settings'];
+/** The choices that decide which other fields there are. */
+const FRAME = ['Engine', 'Stopping rule'];
 
 function controls() {
   const all = SECTIONS.flatMap((name) => [
     ...document.querySelector(`section[aria-label="${name}"]`)!.querySelectorAll<HTMLInputElement>(CONTROLS),
   ]);
+  const labelOf = (control: Element) =>
+    control.getAttribute('aria-label') ??
+    document.querySelector(`label[for="${control.id}"]`)!.textContent.trim();
   return all
-    .map((control) => ({
-      control,
-      label:
-        control.getAttribute('aria-label') ??
-        document.querySelector(`label[for="${control.id}"]`)!.textContent.trim(),
-      isSwitch: control.matches('[role="switch"]'),
-    }))
+    .map((control) => ({ control, label: labelOf(control) }))
     .filter(({ label }) => label !== 'Follow the cluster on Live');
 }
 
-function shownValues(): Record<string, string> {
-  return Object.fromEntries(
-    controls().map(({ control, label, isSwitch }) => {
-      if (isSwitch) return [label, control.getAttribute('aria-checked') === 'true' ? 'on' : 'off'];
-      return [label, control.value + (control.nextElementSibling?.textContent === '%' ? '%' : '')];
-    }),
-  );
+function shownValue(control: HTMLInputElement): string {
+  if (control.matches('.segments')) return control.querySelector('[data-state="on"]')!.textContent.trim();
+  if (control.matches('[role="switch"]'))
+    return control.getAttribute('aria-checked') === 'true' ? 'on' : 'off';
+  return control.value + (control.nextElementSibling?.textContent === '%' ? '%' : '');
 }
 
+const shownValues = () =>
+  Object.fromEntries(controls().map(({ control, label }) => [label, shownValue(control)]));
+
 /** Lists the fields whose shown value a cell does not have. */
-function differences(shown: Record<string, string>, cell: Experiment): string[] {
+function differences(shown: Record<string, string>, cell: Experiment, { stop }: Sweep): string[] {
   return Object.entries(shown).flatMap(([label, text]) => {
     const setting = SETTING_IDS.map((id) => SETTINGS[id]).find((one) => one.label === label);
     const [wanted, actual] = setting
       ? [setting.read(setting.apply(text, cell)), setting.read(cell)]
-      : [text, String(READERS[label]?.(cell))];
+      : [text, String(READERS[label]?.(cell, stop))];
     return wanted === actual ? [] : `${label} shows ${text}, but "${cell.name}" runs with ${actual}`;
   });
 }
@@ -114,39 +122,57 @@ async function openForm(engine: string): Promise<void> {
   await click(button(engine));
 }
 
-describe.each(['virtual time', 'real processes'])('the sweep form in %s', (engine) => {
-  it('gives every cell the value that each field shows, whichever setting is varied', async () => {
-    await openForm(engine);
-    const form = useDraftStore();
-    const first = form.draft;
-    const parameters = freeParameters(first, 0);
-    expect(parameters.length).toBeGreaterThan(30);
-    const faults: string[] = [];
-    for (const id of parameters) {
-      form.draft = first;
-      await settle();
-      await choose('Parameter 1', SETTINGS[id].label);
-      for (const { control, label, isSwitch } of controls()) {
-        if (isSwitch && ['PreVote', 'CheckQuorum'].includes(label)) await click(control);
-        if (!control.matches('input')) continue;
-        const before = form.draft;
-        expect(TYPED).toHaveProperty([label]);
-        await type(control, TYPED[label]!);
-        expect([label, control.getAttribute('aria-invalid')]).toEqual([label, 'false']);
-        if (control.value !== TYPED[label]) faults.push(`${id}: ${label} shows ${control.value}`);
-        // Some settings rule out others, which the form says.
-        if (form.reading.sweep === null) form.draft = before;
-        await settle();
-      }
-      if (form.unready !== null) {
-        faults.push(`${id}: ${form.unready}`);
-        continue;
-      }
-      const shown = shownValues();
-      const cells = cellExperiments(await startedSweep());
-      faults.push(...cells.flatMap((cell) => differences(shown, cell!)).map((fault) => `${id}: ${fault}`));
-    }
-    expect(faults).toEqual([]);
+/** Changes every field on screen, starts the sweep, and lists where a cell differs from the form. */
+async function faultsAfterFilling(): Promise<string[]> {
+  const form = useDraftStore();
+  const faults: string[] = [];
+  for (const { control, label } of controls()) {
+    const before = form.draft;
+    if (control.matches('input')) {
+      expect(TYPED).toHaveProperty([label]);
+      await type(control, TYPED[label]!);
+      expect([label, control.getAttribute('aria-invalid')]).toEqual([label, 'false']);
+      if (control.value !== TYPED[label]) faults.push(`${label} shows ${control.value}`);
+    } else if (control.matches('.segments') && !FRAME.includes(label)) await click(control.lastElementChild!);
+    else if (control.matches('[role="switch"]') && label !== 'Fast') await click(control);
+    // Some settings rule out others, which the form says.
+    if (form.reading.sweep === null) form.draft = before;
+    await settle();
+  }
+  const shown = shownValues();
+  const sweep = await startedSweep();
+  return [...faults, ...cellExperiments(sweep).flatMap((cell) => differences(shown, cell!, sweep))];
+}
+
+/** Fills in the form once for each option of a list. */
+async function faultsByOption(list: string): Promise<Record<string, string[]>> {
+  const form = useDraftStore();
+  const first = form.draft;
+  const faults: Record<string, string[]> = {};
+  const options = [...selectOf(list).options].map(({ text }) => text.trim());
+  expect(options.length).toBeGreaterThan(2);
+  for (const option of options) {
+    form.draft = first;
+    await settle();
+    await choose(list, option);
+    const found = await faultsAfterFilling();
+    if (found.length > 0) faults[option] = found;
+  }
+  return faults;
+}
+
+describe('every cell has the value that each field of the sweep form shows', () => {
+  describe.each(['virtual time', 'real processes'])('in %s', (engine) => {
+    it.each(['Parameter 1', 'Type'])('with each choice of %s', async (list) => {
+      await openForm(engine);
+      expect(await faultsByOption(list)).toEqual({});
+    });
+  });
+
+  it('with each choice of what must be precise', async () => {
+    await openForm('virtual time');
+    await click(opened().button('target precision'));
+    expect(await faultsByOption('Metric')).toEqual({});
   });
 });
 
@@ -174,6 +200,13 @@ describe('a new sweep on real nodes', () => {
     const [first, second] = [await startedSweep(), await startedSweep()];
     expect(first.base).toMatchObject({ fast: true, flush: false });
     expect(second.base.seed).not.toBe(first.base.seed);
+  });
+
+  it('draws a seed after a stored sweep is loaded to be run again', async () => {
+    await openForm('real processes');
+    const first = await startedSweep();
+    useDraftStore().write(first);
+    expect((await startedSweep()).base.seed).not.toBe(first.base.seed);
   });
 
   it('is fast again after a type of trial that cannot be', async () => {

@@ -1,4 +1,4 @@
-import { nextTick, ref, watch } from 'vue';
+import { nextTick, shallowRef, watch } from 'vue';
 import { same } from '../../../shared/basics/same';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import { useToastStore } from '../../state/view/toastStore';
@@ -9,7 +9,7 @@ export function useCurrentAdvice() {
   const advisor = useAdvisorStore();
   const toasts = useToastStore();
   /** The action that waits. It ends with the component, and with a further edit, Stop or a failure. */
-  const waiting = ref<(() => void) | null>(null);
+  const waiting = shallowRef<(() => void) | null>(null);
 
   watch(
     () => [advisor.stale, advisor.busy, advisor.request] as const,
@@ -18,7 +18,8 @@ export function useCurrentAdvice() {
       const isSame = same(request, before);
       if (act === null || (isStale && isBusy && isSame)) return;
       waiting.value = null;
-      if (isSame && !isStale && advisor.advice !== null) act();
+      if (!isSame) toasts.problem('The inputs changed again, so your click was not carried out.');
+      else if (!isStale && advisor.advice !== null) act();
     },
     { flush: 'post' },
   );

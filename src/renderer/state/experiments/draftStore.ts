@@ -48,8 +48,9 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     draft.value = withFittingMode(draft.value, { ...draft.value, ...change });
   }
 
+  /** Replaces the form with a question or a stored sweep. On real nodes, its old seed would add no independent trials. */
   function write(sweep: SweepInput): void {
-    const next = draftOf(sweep);
+    const next = { ...draftOf(sweep), hasOwnSeed: false };
     replaceUndoably(`Loaded “${next.name}” into the form`, next);
   }
 
