@@ -75,18 +75,17 @@ export function withLiveCluster(experiment: Experiment, live: WantedCluster): Ex
 
 /** Returns a note if the advice for the user's disk rests on a write rate that the user did not state. */
 export function writeRateRemarks(live: ClusterSettings): Remark[] {
-  const { checkQuorum, blockingWrites, persist, writesPerSecond, assumed } = describeLive(live);
-  if (
-    !(checkQuorum || blockingWrites) ||
-    !assumed.writesPerSecond ||
-    longestDelayMs(persist) <= ASSUMED_WRITE.ms
-  )
-    return [];
+  const { checkQuorum, blockingWrites, heartbeatMs, persist, writesPerSecond, assumed } = describeLive(live);
+  const slowestMs = longestDelayMs(persist);
+  // The advice allows for blocking writes until they are ruled out, which matters once a write outlasts a heartbeat.
+  const mayBlock = blockingWrites !== false && slowestMs > heartbeatMs;
+  const matters = mayBlock || ((checkQuorum || blockingWrites === true) && slowestMs > ASSUMED_WRITE.ms);
+  if (!matters || !assumed.writesPerSecond) return [];
   return [
     {
       level: 'note',
       brief: `Assumes ${writesPerSecond} writes per second.`,
-      text: `With ${blockingWrites ? 'blocking writes' : 'CheckQuorum'}, more writes to a slow disk need longer timeouts. The advice assumes ${writesPerSecond} per second: enter your write rate under More settings.`,
+      text: `With ${checkQuorum && blockingWrites !== true ? 'CheckQuorum' : 'blocking writes'}, more writes to a slow disk need longer timeouts. The advice assumes ${writesPerSecond} per second: enter your write rate under More settings.`,
     },
   ];
 }

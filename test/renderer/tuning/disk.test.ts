@@ -203,6 +203,17 @@ it('a log gives the stalls their duration and their rate in one step', async () 
   expect(running().stalls).toBeNull();
 });
 
+it.each([
+  { blockingWrites: null, isSaid: true },
+  { blockingWrites: false, isSaid: false },
+])(
+  'a slow disk’s assumed write rate is named until blocking writes are ruled out',
+  async ({ blockingWrites, isSaid }) => {
+    const { text } = await live({ persist: { kind: 'lognormal', medianMs: 12, sigma: 0.8 }, blockingWrites });
+    expect(text().includes('Assumes 2 writes per second.')).toBe(isSaid);
+  },
+);
+
 it('with CheckQuorum and an entered disk, the settings say that the write rate is assumed until it is entered', async () => {
   const { text } = await live({ persist: SLOW, checkQuorum: true });
   expect(text()).toContain('Assumes 2 writes per second.');
