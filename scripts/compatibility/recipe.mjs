@@ -52,6 +52,7 @@ const SETTINGS = {
   cluster: CLUSTER,
   lastLed: { ...CLUSTER, electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600 },
   presets: [{ name: 'Own disk', cluster: CLUSTER }],
+  waitingEdits: { nodes: 5, persist: WRITE },
   advisor: {
     system: 'etcd',
     observed: { etcd: 12 },
