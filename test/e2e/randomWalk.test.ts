@@ -84,7 +84,6 @@ class Walk {
       await this.window.button('Learn').click();
       await this.window.button('Leave').click();
       await this.window.button('Live').click();
-      this.setup = { ...this.setup, fault: null };
     },
     openRun: async () => {
       const run = this.pick(this.runs);

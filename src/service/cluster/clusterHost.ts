@@ -131,7 +131,8 @@ export class ClusterHost<C extends LiveCluster> {
     if (this.before !== null) return this.before.usual;
     if (this.cluster === null) return null;
     const { settings, system } = this.cluster;
-    return { wanted: { ...settings, system }, faults: actionsFor(ownConditionsOf(this.cluster.snapshot())) };
+    const faults = actionsFor(ownConditionsOf(this.cluster.snapshot()), settings.nodes);
+    return { wanted: { ...settings, system }, faults };
   }
 
   private async replace(start: () => Promise<StartedCluster<C>>, before: typeof this.before): Promise<void> {

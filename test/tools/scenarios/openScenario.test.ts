@@ -44,7 +44,7 @@ it('gives the live cluster its faults back after a scenario', async () => {
     (id) => ({ id, process: id === 3 ? 'killed' : 'running', ownPersist: null }) as never,
   );
   own!.links = [{ from: 1, to: 2, cut: true, conditions: null }];
-  const faults = actionsFor(ownConditionsOf(own!.snapshot()));
+  const faults = actionsFor(ownConditionsOf(own!.snapshot()), 3);
   expect(faults.length).toBeGreaterThan(1);
   await api.openScenario({ id: 'any' });
   await api.replayScenario(0);

@@ -156,7 +156,7 @@ export function useEdits() {
   async function replace(wanted: WantedCluster, faults = NO_FAULTS): Promise<boolean> {
     if (!(await start(wanted, {}))) return false;
     planned.value = null;
-    for (const fault of actionsFor(faults)) if (!(await lab.act(fault))) return false;
+    for (const fault of actionsFor(faults, wanted.nodes)) if (!(await lab.act(fault))) return false;
     return true;
   }
 
