@@ -151,6 +151,7 @@ function rename(event: Event): void {
             look="quiet"
             small
             tip="Copies the settings on Live, with their write time."
+            tip-side="left"
             @click="form.takeLive()"
           >
             From the live cluster

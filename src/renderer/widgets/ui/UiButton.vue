@@ -5,6 +5,7 @@ import UiTip from './UiTip.vue';
 /** A button with a tooltip. Without content, the button shows only its icon and needs an `aria-label`. */
 defineProps<{
   tip?: string;
+  tipSide?: 'left';
   keys?: string;
   icon?: Component;
   look?: 'plain' | 'primary' | 'quiet';
@@ -16,7 +17,7 @@ defineOptions({ inheritAttrs: false });
 </script>
 
 <template>
-  <UiTip :text="blocked ?? tip ?? ''" :keys="keys">
+  <UiTip :text="blocked ?? tip ?? ''" :side="tipSide" :keys="keys">
     <button
       type="button"
       class="button"
