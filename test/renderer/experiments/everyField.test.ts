@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { useDraftStore } from '../../../src/renderer/state/experiments/draftStore';
 import { shownLinks } from '../../../src/renderer/widgets/ui/linkEdits';
+import { loadInWords } from '../../../src/shared/cluster/load';
 import { distributionLabel } from '../../../src/shared/delays/distribution';
 import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
@@ -192,6 +193,19 @@ describe('the heartbeat of a sweep over ranges', () => {
     const cells = cellExperiments(await startedSweep());
     expect(cells.map((cell) => cell?.cluster.heartbeatMs)).toEqual(heartbeatsMs);
   });
+});
+
+it.each([
+  { entered: 'Client load', varied: 'Clients', loads: ['none', '8 clients'] },
+  { entered: 'Clients', varied: 'Client load', loads: ['none', '8/s'] },
+])('a sweep over $varied does not keep the hidden $entered', async ({ entered, varied, loads }) => {
+  await openForm('real processes');
+  const { field } = opened();
+  await type(field(entered), '5');
+  await choose('Parameter 1', varied);
+  await type(field(`Values of ${varied}`), '0, 8');
+  const cells = cellExperiments(await startedSweep());
+  expect(cells.map((cell) => loadInWords(cell!.cluster))).toEqual(loads);
 });
 
 describe('a new sweep on real nodes', () => {

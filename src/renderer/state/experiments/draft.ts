@@ -19,7 +19,7 @@ import {
   type SweepStop,
 } from '../../../shared/sweep/sweep';
 import { expandValues } from '../../../shared/sweep/values';
-import { hasClients } from '../../../shared/cluster/load';
+import { closedLoad, hasClients, openLoad } from '../../../shared/cluster/load';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../../shared/systems/measured';
 import { exampleFor, supportedKinds, supports } from './systemSupport';
@@ -165,7 +165,8 @@ export function readDraft(draft: SweepDraft): DraftReading {
 
 /** Converts the form to an unvalidated sweep definition, in the format of a sweep file. */
 export function inputOf(draft: SweepDraft): SweepInput {
-  const { name, base, axes, stop, heartbeat, pingLosses } = draft;
+  const { name, axes, stop, heartbeat, pingLosses } = draft;
+  const base = withoutHiddenLoad(draft);
   return {
     name,
     base: drawsSeed(draft) ? { ...base, seed: undefined } : base,
@@ -174,6 +175,17 @@ export function inputOf(draft: SweepDraft): SweepInput {
     heartbeat,
     ...(pingLosses && { pingLosses }),
   };
+}
+
+/** The form hides both kinds of load while one of them varies, so the other must not remain in a cell of 0. */
+function withoutHiddenLoad({ base, axes }: SweepDraft): Experiment {
+  const varies = (id: SettingId): boolean => axes.some(({ parameter }) => parameter === id);
+  const { cluster } = base;
+  if (varies('clients') && cluster.clientLoadPerSecond > 0)
+    return { ...base, cluster: { ...cluster, ...closedLoad(1) } };
+  if (varies('load') && cluster.clients)
+    return { ...base, cluster: { ...cluster, ...openLoad(DEFAULT_LOAD) } };
+  return base;
 }
 
 function stopOf({ rule, trials, of, halfWidth, halfWidthMs, minTrials, maxTrials }: StopDraft): SweepStop {
