@@ -134,7 +134,7 @@ async function faultsAfterFilling(): Promise<string[]> {
       await type(control, TYPED[label]!);
       expect([label, control.getAttribute('aria-invalid')]).toEqual([label, 'false']);
       if (control.value !== TYPED[label]) faults.push(`${label} shows ${control.value}`);
-    } else if (control.matches('.segments') && !FRAME.includes(label)) await click(control.lastElementChild!);
+    } else if (control.matches('.segments') && !FRAME.includes(label)) await click(control.lastElementChild);
     else if (control.matches('[role="switch"]') && label !== 'Fast') await click(control);
     // Some settings rule out others, which the form says.
     if (form.reading.sweep === null) form.draft = before;
