@@ -3,13 +3,42 @@ import { isCancelled } from '../../src/lab/predict/cancellation';
 import { PendingPredictions } from '../../src/lab/predict/pendingPredictions';
 import { risks } from '../../src/lab/predict/predict';
 import { openComparison } from '../../src/main/openComparison';
+import { RangeContest } from '../../src/lab/compare/rangeContest';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { describeExperiment } from '../../src/shared/predict/description';
 
 vi.mock('../../src/lab/predict/predict', () => ({ risks: vi.fn() }));
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+const experiment = experimentSchema.parse({});
+const range = {
+  settings: experiment.cluster,
+  experiment,
+  described: describeExperiment(experiment),
+  earlier: [],
+  isMeasured: true,
+};
+const PARTS = { createRun: () => expect.unreachable(), foldersOf: () => Promise.resolve([]) };
+
+it.each([
+  [false, range.settings],
+  [true, undefined],
+])('a winner is applied unless it is in doubt (%s)', async (isInDoubt, better) => {
+  vi.mocked(risks).mockResolvedValue({ risk: null, isFragile: false });
+  vi.spyOn(RangeContest.prototype, 'winner', 'get').mockReturnValue(range as never);
+  vi.spyOn(RangeContest.prototype, 'isInDoubt', 'get').mockReturnValue(isInDoubt);
+  const parts = { ...PARTS, predictions: new PendingPredictions() };
+  const { compare } = await openComparison([range, range], { target: null }, parts);
+  expect(await compare({ cluster: {}, signal: new AbortController().signal })).toEqual({
+    summaries: [],
+    better,
+  });
+});
 
 it.each([
   ['Compare waits for a running prediction only briefly', 2100, () => undefined],
@@ -23,15 +52,7 @@ it.each([
     .catch(() => undefined);
   // Both run in one thread.
   vi.mocked(risks).mockImplementation(() => endless.then(() => ({ risk: null, isFragile: false })));
-  const experiment = experimentSchema.parse({});
-  const range = {
-    settings: experiment.cluster,
-    experiment,
-    described: describeExperiment(experiment),
-    earlier: [],
-    isMeasured: true,
-  };
-  const parts = { createRun: () => expect.unreachable(), foldersOf: () => Promise.resolve([]), predictions };
+  const parts = { ...PARTS, predictions };
   const [stop, ended] = [new AbortController(), vi.fn()];
   void openComparison([range, range], { target: null }, parts)
     .then(({ compare }) => compare({ cluster: {}, signal: stop.signal }))

@@ -4,6 +4,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { areRivals } from '../../shared/pools/design';
 import { timeoutsOf } from '../../shared/predict/advice';
+import { doubtsOnTrials } from '../../shared/predict/doubtfulTrials';
 import {
   bestMeasured,
   exchangeIn,
@@ -103,6 +104,13 @@ export class RangeContest {
   /** Returns the best rival, or undefined if several tie or the trials are too few for a verdict. */
   get winner(): Contestant | undefined {
     return this.#winnerOf(this.#verdict());
+  }
+
+  /** Whether the trials of any rival are in doubt. A design may then have lost only to a busy machine. */
+  get isInDoubt(): boolean {
+    return this.#rivals.some(
+      ({ experiment, trials }) => doubtsOnTrials({ experiment, summary: trials.summary(null) }).length > 0,
+    );
   }
 
   #winnerOf(verdict: RangesVerdict | null): Contestant | undefined {

@@ -27,7 +27,7 @@ export interface CompareTask<C> {
 export interface OpenedComparison<C> {
   /** A run for each design that is not measured yet. */
   readonly runs: readonly { readonly runId: string; readonly experiment: Experiment }[];
-  /** Resolves with the summaries of `runs`, and with the best design on the first one's hardware, if one is best. */
+  /** Resolves with the summaries of `runs`, and with the best design on the first one's hardware unless it is in doubt. */
   readonly compare: (
     task: CompareTask<C>,
   ) => Promise<{ readonly summaries: readonly RunSummary[]; readonly better: ClusterSettings | undefined }>;

@@ -82,6 +82,19 @@ it('fewer split votes do not win with a p99 that is predicted to lose, until the
   expect(play(refuted, [law(10), law(100, 440)]).contest.winner).toBe(refuted[1]);
 });
 
+it.each([
+  [true, false],
+  [false, true],
+])('a win over a range whose trials were clean (%s) is in doubt: %s', (clean, isInDoubt) => {
+  const ranges = pair();
+  const contest = new RangeContest(ranges, null);
+  for (let trial = 1; trial <= 500; trial++) {
+    contest.add(ranges[0], [trialWith({ trial, clean, splitTerms: trial % 2 })]);
+    contest.add(ranges[1], [trialWith({ trial, splitTerms: 0 })]);
+  }
+  expect([contest.winner, contest.isInDoubt]).toEqual([ranges[1], isInDoubt]);
+});
+
 it('equal ranges are never decided, and the tie has no winner to apply', () => {
   const ranges = pair();
   const { contest, decidedAt } = play(ranges, [law(50), law(50)]);
