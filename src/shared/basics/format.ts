@@ -113,6 +113,11 @@ export function threeDigits(value: number): string {
   return String(Number(value.toPrecision(3)));
 }
 
+/** Formats a number of trials per second, which is below 1 for real systems: 0.4, 250. */
+export function trialRate(perSecond: number): string {
+  return perSecond < 100 ? perSecond.toFixed(1) : count(perSecond);
+}
+
 /** Joins items as an English list: "A, B and C". */
 export function inSeries(items: readonly string[], word = 'and'): string {
   const last = items.at(-1) ?? '';

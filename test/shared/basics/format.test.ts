@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { duration, perDayShort, predictedPerDay, rangeInWords } from '../../../src/shared/basics/format';
+import {
+  duration,
+  perDayShort,
+  predictedPerDay,
+  rangeInWords,
+  trialRate,
+} from '../../../src/shared/basics/format';
 
 describe('a rate per day', () => {
   it.each([
@@ -66,4 +72,8 @@ describe('a range', () => {
   ])('from %d to %d ms is "%s"', (minMs, maxMs, words) => {
     expect(rangeInWords({ minMs, maxMs }, (ms) => duration(ms, 'rough'))).toBe(words);
   });
+});
+
+it('a rate below one trial per second does not read as 0', () => {
+  expect([0.36, 250.4].map(trialRate)).toEqual(['0.4', '250']);
 });

@@ -1,6 +1,6 @@
 import { badDaysOf } from '../../../lab/sweep/badDays';
 import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
-import { capitalised, duration, plural } from '../../../shared/basics/format';
+import { capitalised, duration, plural, trialRate } from '../../../shared/basics/format';
 import { lead, text } from '../../../shared/blocks/blocks';
 import {
   cellsTable,
@@ -40,7 +40,7 @@ export function progressInWords(progress: Omit<SweepProgress, 'changed'>): strin
   return [
     `${trialsDone}/${trialsTotal}`,
     `${cellsDone} of ${cells} cells`,
-    trialsPerSecond === null ? '' : `${trialsPerSecond.toFixed(trialsPerSecond < 100 ? 1 : 0)} trials/s`,
+    trialsPerSecond === null ? '' : `${trialRate(trialsPerSecond)} trials/s`,
     remainingMs === null ? '' : `${duration(remainingMs, 'coarse')} left`,
     machines === undefined || cellsDone === cells ? '' : workInWords(machines),
   ]

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { count, duration } from '../../basics/format';
+import { count, duration, trialRate } from '../../basics/format';
 import ProgressLine from '../../widgets/ui/ProgressLine.vue';
 import type { SweepView } from '../../state/experiments/sweepView';
 
@@ -14,7 +14,7 @@ const words = computed(() => {
   const { trialsDone, trialsTotal, trialsPerSecond, remainingMs } = props.view;
   return [
     `${count(trialsDone)} of ${trialsTotal === null ? '…' : count(trialsTotal)} trials`,
-    ...(trialsPerSecond === null ? [] : [`${count(trialsPerSecond)} per second`]),
+    ...(trialsPerSecond === null ? [] : [`${trialRate(trialsPerSecond)} per second`]),
     ...(remainingMs === null ? [] : [`${duration(remainingMs, 'coarse')} left`]),
   ].join(' · ');
 });
