@@ -177,7 +177,10 @@ export function inputOf(draft: SweepDraft): SweepInput {
   };
 }
 
-/** The form hides both kinds of load while one of them varies, so the other must not remain in a cell of 0. */
+/**
+ * The form hides both kinds of load while one of them varies, so the other must not remain in a cell of 0. The base gets
+ * some load of the varied kind, which a workload requires and each cell replaces.
+ */
 function withoutHiddenLoad({ base, axes }: SweepDraft): Experiment {
   const varies = (id: SettingId): boolean => axes.some(({ parameter }) => parameter === id);
   const { cluster } = base;
