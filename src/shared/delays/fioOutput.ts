@@ -3,7 +3,7 @@ import { LabError } from '../basics/errors';
 import { duration, plural } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
 import { LONGEST_DELAY_MS } from './distribution';
-import { differenceInWords, jobInWords, rankedIfDifferent } from './fioComparison';
+import { differenceInWords, jobInWords, rankedIfDifferent } from './slowestPart';
 import { fioJobsIn, type FioJob, type FioLatency } from './fioReport';
 import { histogramCount, mergedBuckets, type Bucket } from './histogram';
 import type { DelayRole, Measured } from './measured';
