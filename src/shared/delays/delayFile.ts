@@ -12,10 +12,11 @@ import { plural } from '../basics/format';
 import { COLOR_CODE, plainLine } from '../basics/plainLine';
 import { delayColumnIn } from './delayTable';
 import { readFioOutput } from './fioOutput';
+import { readIopingOutput } from './iopingOutput';
 import { listed, type DelayFacts, type DelayRole, type Measured } from './measured';
 import { readMetricsPage } from './metricsPage';
 import { refuseLog } from './otherLogs';
-import { readIopingOutput, readPingOutput } from './pingOutput';
+import { readPingOutput } from './pingOutput';
 import { scaledDelay } from './scaledDelay';
 import { readStallLog } from './stallLog';
 
@@ -37,7 +38,7 @@ export interface DelayFile extends Pick<
  * Parses delays from a table, Prometheus metrics, a log, or the output of ping, ioping or fio.
  *
  * @param role the purpose of the delays; for `latency`, round-trip times are halved
- * @param wanted the column, histogram, pinged host or fio job to read, if the file has several
+ * @param wanted the column, histogram, member, pinged host, job or run to read, if the file has several
  * @param keepsRoundTrips whether round-trip times stay whole, for a field that takes a round trip
  * @throws LabError `bad-file` with the offending line or the available choices
  */
@@ -57,7 +58,8 @@ export function readDelayFile(
   const { delay, facts, isRoundTrip, what, notes, choices, episode, hasSeveralHosts, hasUnlikeRuns } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
-    undivided(readStallLog(text, role) ?? readIopingOutput(text, role), wanted) ??
+    undivided(readStallLog(text, role), wanted) ??
+    readIopingOutput(text, role, wanted) ??
     readPingOutput(text, role, wanted) ??
     readTable(text, role, wanted);
   const isHalved = role === 'latency' && isRoundTrip && !keepsRoundTrips;

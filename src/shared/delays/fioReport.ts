@@ -6,6 +6,7 @@ import { parsedJson } from './jsonRows';
 export interface FioLatency {
   readonly minMs: number | null;
   readonly maxMs: number | null;
+  readonly meanMs: number | null;
   readonly count: number | null;
   readonly percentiles: readonly (readonly [percent: number, ms: number])[];
   /** The full latency histogram. Empty unless fio's output format is json+. */
@@ -18,6 +19,8 @@ export interface FioJob {
   readonly sync: FioLatency | null;
   /** Write completion latency, which includes a sync only if the file was opened with O_SYNC or O_DSYNC. */
   readonly write: FioLatency | null;
+  /** The time that an asynchronous engine, such as libaio, takes to submit a write. It has no percentiles. */
+  readonly submit: FioLatency | null;
   /** Whether the job ran with fio's `--sync` option. Always false for text output, which omits the options. */
   readonly hasSyncedWrites: boolean;
 }
@@ -50,8 +53,9 @@ function jobsInText(text: string): FioJob[] {
       const [oldWrites] = numbersAfter(/issued *: total=r=\d+\/w=(\d+)/, block);
       const sync = latencyInText(block, 'sync', firstPositive(fsyncs, fdatasyncs, writes));
       const [, ofWrites = ''] = block.split(/\bwrite ?: (?=IOPS|io)/);
-      const write = latencyInText(ofWrites, 'clat', firstPositive(writes, oldWrites));
-      const job = { name: name ?? '', sync, write, hasSyncedWrites: false };
+      const ofWrite = (kind: string) => latencyInText(ofWrites, kind, firstPositive(writes, oldWrites));
+      const write = withPercentiles(ofWrite('clat'), ofWrite('lat'));
+      const job = { name: name ?? '', sync, write, submit: ofWrite('slat'), hasSyncedWrites: false };
       const key = `${run} ${job.name} ${pid ?? `#${at}`}`;
       if (/\bStarting \d+ (?:process|thread)/.test(block)) run += 1;
       return name === undefined && sync === null && write === null ? [] : [[key, job] as const];
@@ -94,6 +98,11 @@ function continues({ sync: now }: FioJob, earlier: FioJob | undefined): boolean 
   );
 }
 
+/** With --lat_percentiles, some versions of fio give the percentiles of a write's total latency only. */
+function withPercentiles(completion: FioLatency | null, total: FioLatency | null): FioLatency | null {
+  return completion?.percentiles.length === 0 && total?.percentiles.length ? total : completion;
+}
+
 function numbersAfter(pattern: RegExp, text: string): number[] {
   return pattern.exec(text)?.[1]?.split(',').map(Number) ?? [];
 }
@@ -104,8 +113,11 @@ function firstPositive(...counts: readonly unknown[]): number | null {
 
 function latencyInText(block: string, name: string, count: number | null): FioLatency | null {
   const amount = String.raw`\s*([\d.]+[kmg]?)`;
-  const [, unit = '', min, max] =
-    new RegExp(String.raw`\b${name} \((\w+)\): min=${amount}\s*, max=${amount}`, 'i').exec(block) ?? [];
+  const [, unit = '', min, max, mean] =
+    new RegExp(
+      String.raw`\b${name} \((\w+)\): min=${amount}\s*, max=${amount}(?:\s*, avg=${amount})?`,
+      'i',
+    ).exec(block) ?? [];
   const [, listUnit = '', list = ''] =
     new RegExp(String.raw`\b${name} percentiles \((\w+)\):((?:\s*(?=\S)(?=.{0,300}th=\[).*){1,100})`).exec(
       block,
@@ -114,6 +126,7 @@ function latencyInText(block: string, name: string, count: number | null): FioLa
   return {
     minMs: min === undefined ? null : inMs(min, unit),
     maxMs: max === undefined ? null : inMs(max, unit),
+    meanMs: mean === undefined ? null : inMs(mean, unit),
     count,
     percentiles: Array.from(
       list.replace(/percentiles.*/s, '').matchAll(/(?<![\d.])([\d.]+)th=\[\s*(\d+)\]/g),
@@ -141,9 +154,7 @@ function jobsInJson(text: string): FioJob[] {
       return { id: `${String(jobname)} ${at}`, reportAt, startedAt, job: jobInJson(job, report) };
     });
   });
-  if (reports.length === 0) {
-    throw new LabError('bad-file', 'The fio JSON is incomplete. Save all of it with fio --output=FILE.');
-  }
+  if (reports.length === 0) throw incomplete();
   checkReports(reports.length);
   // Group reports into runs by start time. fio gives whole seconds, so one run's start times may differ by 1 s.
   const runOf = ({ id, startedAt, reportAt }: (typeof reports)[number]): number =>
@@ -162,7 +173,7 @@ function objectsIn(text: string): Record<string, unknown>[] {
     let depth = 0;
     do {
       const next = token.exec(text)?.[0];
-      if (next === undefined) return objects;
+      if (next === undefined) throw incomplete();
       depth += Number(next === '{') - Number(next === '}');
     } while (depth > 0);
     start.lastIndex = token.lastIndex;
@@ -172,23 +183,30 @@ function objectsIn(text: string): Record<string, unknown>[] {
   return objects;
 }
 
+function incomplete(): LabError {
+  return new LabError('bad-file', 'The fio JSON is incomplete. Save all of it with fio --output=FILE.');
+}
+
 function jobInJson(job: Record<string, unknown>, report: Record<string, unknown>): FioJob {
   const options = { ...fieldsOf(report['global options']), ...fieldsOf(job['job options']) };
   const [sync, write] = [fieldsOf(job['sync']), fieldsOf(job['write'])];
   const writes = firstPositive(write['total_ios']);
   const writesPerSync = firstPositive(Number(options['fdatasync']), Number(options['fsync'])) ?? 1;
   const syncs = firstPositive(sync['total_ios'], Math.floor((writes ?? 0) / writesPerSync));
+  // fio 2 has `clat` for `clat_ns`, in microseconds.
+  const ofWrite = (kind: string): FioLatency | null =>
+    latencyInJson(write[`${kind}_ns`], 1e6, writes) ?? latencyInJson(write[kind], 1e3, writes);
   return {
     name: String(job['jobname']),
     sync: latencyInJson(sync['lat_ns'], 1e6, syncs),
-    // fio 2 has `clat`, in microseconds.
-    write: latencyInJson(write['clat_ns'], 1e6, writes) ?? latencyInJson(write['clat'], 1e3, writes),
+    write: withPercentiles(ofWrite('clat'), ofWrite('lat')),
+    submit: ofWrite('slat'),
     hasSyncedWrites: ['1', 'sync', 'dsync'].includes(String(options['sync'])),
   };
 }
 
 function latencyInJson(given: unknown, perMs: number, count: number | null): FioLatency | null {
-  const { min, max, N, percentile, bins } = fieldsOf(given);
+  const { min, max, mean, N, percentile, bins } = fieldsOf(given);
   // fio 2 pads its percentiles with "0.00": 0.
   const percentiles = positivePairs(percentile).map(([percent, value]) => [percent, value / perMs] as const);
   const longest = firstPositive(max);
@@ -196,6 +214,7 @@ function latencyInJson(given: unknown, perMs: number, count: number | null): Fio
   return {
     minMs: typeof min === 'number' && min >= 0 ? min / perMs : null,
     maxMs: longest === null ? null : longest / perMs,
+    meanMs: typeof mean === 'number' ? mean / perMs : null,
     count: firstPositive(N, count),
     percentiles,
     // The keys of fio 2's bins are indexes, not durations.

@@ -90,6 +90,35 @@ export function mergedBuckets(parts: readonly Bucket[]): Bucket[] {
   }));
 }
 
+/** Returns a histogram of `count` values, each of whose percentiles combines the same percentile of the given ones. */
+export function atEachPercentile(
+  histograms: readonly Buckets[],
+  combine: (...valuesMs: number[]) => number,
+  count: number,
+): Bucket[] {
+  const [only, another] = histograms;
+  if (only !== undefined && another === undefined) return [...only];
+  const sharesAbove = histograms.map((buckets) => tailCounts(buckets).map((n, _, all) => n / (all[0] ?? 1)));
+  const bounds = [...new Set(sharesAbove.flatMap((shares) => [...shares]))].sort((a, b) => b - a);
+  const parts = bounds.slice(1).map((end, at) => {
+    const start = bounds[at] ?? 1;
+    // Between two bounds, each histogram stays within one bucket.
+    const valueAt = (share: number): number =>
+      combine(
+        ...histograms.map((buckets, of) => {
+          const shares = sharesAbove[of] ?? [];
+          const i = firstIndex(buckets.length, (one) => (shares[one + 1] ?? 0) <= end);
+          const { fromMs = 0, toMs = 0 } = buckets[i] ?? {};
+          const [first = 1, last = 0] = [shares[i], shares[i + 1]];
+          return fromMs + ((toMs - fromMs) * (first - share)) / (first - last);
+        }),
+      );
+    const [fromMs = 0, toMs = 0] = [start, end].map((share) => Number(valueAt(share).toPrecision(9)));
+    return { fromMs, toMs, count: (start - end) * count };
+  });
+  return mergedBuckets(parts);
+}
+
 /** Merges the lowest buckets in pairs until at most `MAX_MERGED_BUCKETS` remain. The tail keeps its resolution. */
 function coarsened(buckets: Buckets): Buckets {
   if (buckets.length <= MAX_MERGED_BUCKETS) return buckets;

@@ -1,3 +1,4 @@
+import { byAudience } from '../basics/audience';
 import { LabError } from '../basics/errors';
 import { plural } from '../basics/format';
 import { delayOfSamples, LONGEST_DELAY_MS, type Distribution } from './distribution';
@@ -54,6 +55,21 @@ export interface Measured {
   readonly hasUnlikeRuns?: true;
   /** Set if the file has parts that clearly differ. The first is the one that was used. */
   readonly choices?: readonly FileChoice[];
+}
+
+/** Returns the remedy for a disk's measurement that was given as stalls. */
+export function diskRemedy(): string {
+  return byAudience({ terminal: 'Give it with --persist.', window: 'Load it as the disk’s write times.' });
+}
+
+/** @throws LabError `bad-file` unless the output of a disk benchmark is given as write times */
+export function checkDiskRole(program: string, role: DelayRole): void {
+  if (role === 'write') return;
+  const remedy =
+    role === 'latency'
+      ? 'For network latency, use ping.'
+      : `It has every sync, and stalls are rare pauses of a whole server. ${diskRemedy()}`;
+  throw new LabError('bad-file', `This is ${program} output, which measures a disk. ${remedy}`);
 }
 
 export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {

@@ -2,8 +2,9 @@ import { LabError } from '../basics/errors';
 import { percent } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
 import { ChoiceNeeded, type Measured } from './measured';
-import type { PingSeries } from './pingEpisode';
+import type { Episode, PingSeries } from './pingEpisode';
 import { totalOf, type PingLoss } from './pingLoss';
+import type { Gap } from './pingOutages';
 import { figuresOf, shareOf, timesInWords, worstHost } from './pingRanking';
 
 /** This file decides which pings count if one file has pings to several hosts. */
@@ -11,9 +12,10 @@ import { figuresOf, shareOf, timesInWords, worstHost } from './pingRanking';
 export interface RunAnswers {
   readonly valuesMs: readonly number[];
   readonly loss: PingLoss | null;
+  readonly gaps: readonly Gap[];
 }
 
-export interface Answers extends RunAnswers {
+export interface Answers extends Omit<RunAnswers, 'gaps'> {
   readonly runs: readonly RunAnswers[];
   readonly series: readonly PingSeries[];
 }
@@ -26,6 +28,8 @@ export interface UsedAnswers extends Answers, Pick<Measured, 'choices' | 'hasUnl
   /** The host that answered, or the number of hosts in words. Undefined if the file has only one. */
   readonly from?: string;
   readonly remarks?: readonly string[];
+  /** The longest outage in several runs to one host. */
+  readonly outage?: Episode | undefined;
 }
 
 const MOST_LISTED = 9;

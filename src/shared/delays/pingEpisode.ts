@@ -61,9 +61,25 @@ export function longestOf(episodes: readonly Episode[]): Episode | undefined {
   );
 }
 
+/** Whether a row of so many bad pings is beyond chance, in a run with this many such rows and good pings. */
+export function isEpisode(pings: number, rows: number, good: number): boolean {
+  // How often a good ping is followed by a bad one, apart from the row in question.
+  const chance = Math.min(1, (rows - 1) / good);
+  return pings > 1 && rows * chance ** (pings - 1) <= BY_CHANCE;
+}
+
+/** Returns the episode of pings that were all lost, at the pace of a series. */
+export function outageOf(pings: number, series: PingSeries): Episode {
+  const pauseMs = Math.round(pings * (series.timeoutMs ?? series.intervalMs));
+  return { pings, lost: pings, slowestMs: 0, ...paceOf(series), pauseMs };
+}
+
+function paceOf({ intervalMs, isIntervalAssumed, timeoutMs }: PingSeries) {
+  return { intervalMs, isIntervalAssumed, ...(timeoutMs !== undefined && { timeoutMs }) };
+}
+
 function episodesIn(series: PingSeries): Episode[] {
-  const { replies, intervalMs, isIntervalAssumed, timeoutMs } = series;
-  const pace = { intervalMs, isIntervalAssumed, ...(timeoutMs !== undefined && { timeoutMs }) };
+  const { replies } = series;
   if (replies.length < 2) return [];
   const sortedMs = Float64Array.from(replies, ({ ms }) => ms).sort();
   // The lower quartile, since an excerpt may consist mostly of the episode.
@@ -72,14 +88,12 @@ function episodesIn(series: PingSeries): Episode[] {
   for (let slowMs = SLOW_FROM_MS; ; slowMs *= 2) {
     const rows = rowsIn(series, usualMs, slowMs);
     const good = sortedMs.findLastIndex((ms) => ms <= usualMs + slowMs) + 1;
-    // How often a good ping is followed by a bad one, apart from the row in question.
-    const chance = Math.min(1, (rows.length - 1) / good);
     for (const { excessesMs, lost, pauseMs } of rows) {
       const peakMs = excessesMs.reduce((a, b) => Math.max(a, b), 0);
       const pings = lost + excessesMs.filter((ms) => SPIKE_RATIO * ms >= peakMs).length;
-      if (pings < 2 || rows.length * chance ** (pings - 1) > BY_CHANCE) continue;
+      if (!isEpisode(pings, rows.length, good)) continue;
       const slowestMs = peakMs === 0 ? 0 : usualMs + peakMs;
-      episodes.push({ pings, lost, slowestMs, ...pace, pauseMs: Math.round(pauseMs) });
+      episodes.push({ pings, lost, slowestMs, ...paceOf(series), pauseMs: Math.round(pauseMs) });
     }
     if (good === sortedMs.length) return episodes;
   }

@@ -5,12 +5,14 @@ import { withDecimalPoint } from '../basics/numberFormat';
 import { durationMs } from '../basics/quantity';
 import { listed, MAX_LOSS, type DelayRole, type Measured } from './measured';
 import { answersToUse, linesOfHost, type Answers, type RunAnswers, type UsedAnswers } from './pingComparison';
-import { longestEpisode } from './pingEpisode';
+import { longestEpisode, longestOf } from './pingEpisode';
 import { linesByHost } from './pingHosts';
 import { inEnglish } from './pingLanguages';
 import { lossInPing, lossInSeries, runsIn, type PingLoss, type PingRun } from './pingLoss';
+import { gapsIn, type Gap } from './pingOutages';
 import { withWorstRuns } from './pingRuns';
-import { numberedSeriesIn, seriesIn, USUAL_INTERVAL } from './pingSeries';
+import { inLineOrder, numberedSeriesIn, seriesIn, USUAL_INTERVAL, type NumberedSeries } from './pingSeries';
+import { checkLongestReply, checkReplyCounts } from './pingTotals';
 
 /**
  * Captures the time and unit of one ping reply. Supported forms:
@@ -35,8 +37,6 @@ const MAY_BE_PING = /ping|ttl=|hlim=|\s:\s|is alive|[=<][\d.,]+\s*(?:ms|[\u0080-
 const MAX_ANSWER_LENGTH = 1000;
 const DUPLICATE = /\(DUP!\)|^DUP!|: duplicate for \[/;
 
-/** Matches one ioping request: `4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us`. */
-const DISK_REQUEST = /\brequest=\d+ time=([\d.]+ (?:ns|us|ms|s))\s*$/;
 /** Matches output that has only averages: the last line of `ping -q`, or the header of an mtr table. */
 const SUMMARY = /\bmin\/avg\/max\b|\bLoss%.{0,100}\bAvg\b.{0,100}\bBest\b/;
 
@@ -62,19 +62,22 @@ export function readPingOutput(text: string, role: DelayRole, wanted?: string): 
   if (pooled.valuesMs.length === 0 && !hasSummary()) return null;
   if (role !== 'latency')
     throw new LabError('bad-file', `This is ping output, which measures a network. ${INSTEAD_OF_PING[role]}`);
+  const duplicates = all.length - lines.length;
+  // A summary's maximum includes the duplicates.
+  if (duplicates === 0 && wanted === undefined) checkLongestReply(lines, pooled.valuesMs);
   const {
     valuesMs,
     loss,
     series,
+    outage,
     from,
     remarks = [],
     choices,
     hasUnlikeRuns,
-  } = answersOfHosts(pooled, runs, wanted);
+  } = answersOfHosts(pooled, runs, duplicates, wanted);
   if (valuesMs.length === 0) throw noAnswers(loss);
   const { delay, facts, notes } = listed(valuesMs);
-  const duplicates = all.length - lines.length;
-  const episode = longestEpisode(series);
+  const episode = longestOf([longestEpisode(series), outage].filter((one) => one !== undefined));
   // The advisor refuses a higher loss, and a single bad run is no reason to refuse a file.
   const isCapped =
     hasUnlikeRuns &&
@@ -105,11 +108,23 @@ export function readPingOutput(text: string, role: DelayRole, wanted?: string): 
   };
 }
 
-function answersOfHosts(pooled: Answers, runs: readonly PingRun[], wanted?: string): UsedAnswers {
+function answersOfHosts(
+  pooled: Answers,
+  runs: readonly PingRun[],
+  duplicates: number,
+  wanted?: string,
+): UsedAnswers {
   const hosts = linesByHost(runs);
-  const answersIn = (lines: readonly string[]) => answersInRows(lines) ?? answersInRuns(timedRuns(lines));
+  const answersIn = (lines: readonly string[]): Answers => {
+    const ofHost = timedRuns(lines);
+    checkReplyCounts(ofHost, duplicates);
+    return answersInRows(lines) ?? answersInRuns(ofHost);
+  };
   const own = wanted === undefined ? null : { from: wanted, lines: linesOfHost(wanted, hosts) };
-  if (hosts.size < 2) return withWorstRuns(pooled, [pooled]);
+  if (hosts.size < 2) {
+    checkReplyCounts(runs, duplicates);
+    return withWorstRuns(pooled, [pooled]);
+  }
   if (own !== null) {
     const answers = answersIn(own.lines);
     return withWorstRuns({ ...answers, from: own.from }, [answers]);
@@ -145,6 +160,10 @@ function answersInCells(cells: readonly string[]): RunAnswers {
   return {
     valuesMs,
     loss: { sent: cells.length, lost: cells.length - valuesMs.length, isFromSummary: true },
+    gaps: gapsIn(
+      cells.flatMap((cell, at) => (cell === '-' ? [] : at)),
+      cells.length,
+    ),
   };
 }
 
@@ -170,10 +189,29 @@ function answersInRuns(runs: readonly PingRun[]): Answers {
 /** Splits ping output without headers and summaries into runs, at each restart of the sequence numbers. */
 function answersOfEach(run: PingRun): RunAnswers[] {
   const timesIn = (lines: PingRun['lines']): number[] => lines.flatMap(({ ms }) => ms ?? []);
-  const numbered = run.summary === null ? numberedSeriesIn(run.lines) : [];
-  return numbered.length === 0
-    ? [{ valuesMs: timesIn(run.lines), loss: lossInPing([run]) }]
-    : numbered.map((one) => ({ valuesMs: timesIn([...one.answered.values()]), loss: lossInSeries(one) }));
+  const numbered = numberedSeriesIn(run.lines);
+  const gapsOf = ({ answered }: NumberedSeries, first: number, sent: number): Gap[] =>
+    gapsIn(
+      [...answered.keys()].map((number) => number - first).sort((a, b) => a - b),
+      sent,
+    );
+  if (run.summary === null && numbered.length > 0)
+    return numbered.map((one) => {
+      const loss = lossInSeries(one);
+      return { valuesMs: timesIn([...one.answered.values()]), loss, gaps: gapsOf(one, one.first, loss.sent) };
+    });
+  const loss = lossInPing([run]);
+  const sent = loss?.sent ?? 0;
+  const [only, another] = numbered;
+  // Linux numbers its pings from 1, and other systems from 0.
+  const gaps =
+    only === undefined
+      ? gapsIn(
+          inLineOrder(run.lines).replies.map(({ number }) => number),
+          sent,
+        )
+      : gapsOf(only, Math.max(Math.min(only.first, 1), only.last - sent + 1), sent);
+  return [{ valuesMs: timesIn(run.lines), loss, gaps: another === undefined ? gaps : [] }];
 }
 
 /** Converts round-trip loss to one-way loss: a ping succeeds only if both of its packets arrive. */
@@ -194,19 +232,4 @@ function noAnswers(loss: PingLoss | null): LabError {
       ? `None of the ${loss.sent} pings was answered. Check that the host is reachable and allows ICMP.`
       : 'The file has only averages. The time of each response is needed: run ping without -q.',
   );
-}
-
-/** Parses disk request latencies from ioping output. Null for any other text. @throws LabError `bad-file` */
-export function readIopingOutput(text: string, role: DelayRole): Measured | null {
-  if (!text.includes('request=')) return null;
-  const valuesMs = text
-    .split(/\r\n|\n|\r/)
-    .flatMap((line) => durationMs(DISK_REQUEST.exec(line)?.[1] ?? '') ?? []);
-  if (valuesMs.length === 0) return null;
-  if (role === 'latency')
-    throw new LabError(
-      'bad-file',
-      'This is ioping output, which measures a disk. For network latency, use ping.',
-    );
-  return { ...listed(valuesMs), isRoundTrip: false, what: plural(valuesMs.length, 'ioping request') };
 }

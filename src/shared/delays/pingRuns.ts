@@ -1,6 +1,8 @@
 import { inSeries, percent } from '../basics/format';
 import type { Answers, RunAnswers, UsedAnswers } from './pingComparison';
+import { longestOf, outageOf } from './pingEpisode';
 import { totalOf, type PingLoss } from './pingLoss';
+import { joinedGaps, lengthOf, longestOutage, outagesIn, type Gaps } from './pingOutages';
 import {
   isWorse,
   figuresOf,
@@ -31,7 +33,7 @@ interface BadRuns extends HostFigures {
   readonly rest: readonly Run[];
 }
 
-type Host = Pick<Answers, 'runs'> & { readonly host?: string };
+type Host = Pick<Answers, 'runs' | 'series'> & { readonly host?: string };
 
 const MOST_NUMBERS = 6;
 /** A few bad seconds fill a shorter run, as in a log of `ping -c 4`. Such runs are joined up to `JOINED_PINGS`. */
@@ -44,17 +46,24 @@ const NONE_LOST = { count: 0, of: 1 };
  * out from the others to their host. Loss and round trips are taken separately, so no choice is needed.
  */
 export function withWorstRuns(used: UsedAnswers, hosts: readonly Host[]): UsedAnswers {
-  const repeated = hosts.flatMap(({ host, runs }) => {
+  const repeated = hosts.flatMap(({ host, runs, series }) => {
     const whose = `of ${runs.length}${host === undefined ? '' : ` to ${host}`}`;
-    return runs.length < 2 ? [] : { whose, runs: withShortJoined(runs) };
+    return runs.length < 2 ? [] : { whose, series, runs: withShortJoined(runs) };
   });
-  const lossy = repeated.flatMap(({ runs, whose }) => lossiest(runs, whose));
+  const lossy = repeated.flatMap(({ runs, whose }) => lossiest(runs.map(withoutOutages), whose));
+  const outages = repeated.flatMap(({ runs, series }) => {
+    const pings = longestOutage(runs.map(gapsOf));
+    const pace =
+      series.find(({ timeoutMs }) => timeoutMs !== undefined) ??
+      series.find(({ replies }) => replies.length > 0);
+    return pings === 0 || pace === undefined ? [] : outageOf(pings, pace);
+  });
   const slow = repeated.flatMap(({ runs, whose }) => slowest(runs, whose));
   const silent = repeated.flatMap(({ runs, whose }) => {
     const down = runs.filter(isSilent);
     return down.length === 0 || down.length === runs.length ? [] : nameOf(down, whose);
   });
-  const chosen = withRoundTrips(withLoss(used, lossy), slow);
+  const chosen = { ...withRoundTrips(withLoss(used, lossy), slow), outage: longestOf(outages) };
   return silent.length === 0
     ? chosen
     : {
@@ -74,11 +83,22 @@ function withShortJoined(runs: readonly RunAnswers[]): Run[] {
       numbers: parts.flatMap(({ numbers }) => numbers),
       valuesMs: parts.flatMap(({ valuesMs }) => valuesMs),
       loss: totalOf(parts.flatMap(({ loss }) => loss ?? [])),
+      gaps: joinedGaps(parts.map(gapsOf)).gaps,
     });
     isOpen = isShort && lostIn(parts).of < JOINED_PINGS;
   }
   // The last short runs may still be too few to judge.
   return joined.filter((run) => lostIn([run]).of >= FEWEST_PINGS);
+}
+
+const gapsOf = (run: RunAnswers): Gaps => ({ gaps: run.gaps, sent: lostIn([run]).of });
+
+function withoutOutages(run: Run): Run {
+  const pings = outagesIn(gapsOf(run)).reduce((sum, gap) => sum + lengthOf(gap), 0);
+  const { loss } = run;
+  return loss === null || pings > loss.lost
+    ? run
+    : { ...run, loss: { ...loss, sent: loss.sent - pings, lost: loss.lost - pings } };
 }
 
 function withLoss(used: UsedAnswers, found: readonly BadRuns[]): UsedAnswers {

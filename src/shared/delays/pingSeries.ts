@@ -108,7 +108,7 @@ function stampedIntervalMs(lines: readonly (readonly [number, PingLine])[]): num
 }
 
 /** Numbers the pings of a program that prints one line for each and no sequence numbers, as on Windows. */
-function inLineOrder(run: readonly PingLine[]): PingSeries {
+export function inLineOrder(run: readonly PingLine[]): PingSeries {
   const waits = run.some(({ text }) => TIMEOUT.test(text) && !NO_WINDOWS_TIMEOUT.test(text));
   const replies = run
     .filter((line) => line.ms !== null || isUnanswered(line))

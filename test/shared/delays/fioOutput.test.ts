@@ -41,7 +41,7 @@ describe('the text output of fio', () => {
   });
 
   it('has a unit for the range and another for the percentiles', () => {
-    const text = TEXT.replace('(usec): min=3100, max=95000', '(nsec): min=3000k, max=2500.5M');
+    const text = TEXT.replace(/\(usec\): min=3100.*/, '(nsec): min=3000k, max=2500.5M, avg=7700k');
     expect(figuresIn(text)).toEqual([3, 6.5, 31, 2500.5]);
     expect(histogramTail(95, bucketsIn(text))).toBeCloseTo(0.0001, 8);
   });
@@ -122,6 +122,38 @@ describe('the JSON output of fio', () => {
   });
 });
 
+describe('the writes before fio’s syncs', () => {
+  const DIRECT = sampleInput('advise/disk/fio-direct.txt');
+
+  it('are added to them if the wait is in the write', () => {
+    expect(figuresIn(DIRECT)).toEqual([4.021, 19.061, 368.151, 2410.91]);
+    expect(figuresIn(DIRECT, 'sync')).toEqual([0.021, 0.061, 0.151, 0.91]);
+    expect(figuresIn(DIRECT.replace('clat percentiles', 'lat percentiles'))).toEqual(figuresIn(DIRECT));
+    expect(figuresIn(sampleInput('advise/disk/fio-sync-real.txt'))[3]).toBe(1.481 + 2.758);
+  });
+
+  it('are added in JSON, also if only the longest is slow', () => {
+    const latency = (max: number) => ({ min: 1e3, max, mean: 2e3, N: 500, percentile: { 50: 2e3, 99: 3e3 } });
+    const job = {
+      jobname: 'a',
+      write: { clat_ns: latency(3e9) },
+      sync: { lat_ns: { ...latency(1e6), mean: 1e5 } },
+    };
+    expect(figuresIn(report([job]))[3]).toBe(3001);
+  });
+
+  it.each([
+    ['lack their percentiles', DIRECT.replace(/ *clat percentiles[^]*?(?= *bw \()/, ''), 'lacks percentiles'],
+    [
+      'wait to be submitted',
+      DIRECT.replace('clat (', 'slat (msec): min=90, max=900, avg=99\nclat ('),
+      'submitting',
+    ],
+  ])('make the output unusable if they %s', (_how, text, words) => {
+    expect(() => figuresIn(text)).toThrow(words);
+  });
+});
+
 describe('several fio jobs in one file', () => {
   /** The minimum, the median, the 99th percentile and the maximum, ms. */
   type Disk = readonly [number, number, number, number];
@@ -151,7 +183,7 @@ describe('several fio jobs in one file', () => {
   ])('give the slowest if they differ, or the one that is chosen: %s', (_how, text) => {
     const { readAs, choices } = readDelayFile(text, 'write');
     expect(figuresIn(text)).toEqual(SLOW);
-    expect(readAs).toMatch(/2 jobs differ.*job 1.*median 29 ms, p99 88 ms; job 2.*median 0\.40 ms/);
+    expect(readAs).toMatch(/2 jobs differ.*job 1.*median 29 ms, p99 88 ms.*job 2.*median 0\.40 ms/);
     expect(choices?.map(({ value }) => figuresIn(text, value))).toEqual([SLOW, FAST]);
     expect(readDelayFile(text, 'write', '2').readAs).not.toContain('differ');
   });
@@ -160,12 +192,14 @@ describe('several fio jobs in one file', () => {
     expect(figuresIn(percentiles(FAST) + percentiles(SLOW))[1]).toBe(29);
   });
 
-  it('are separate runs if each was started, and a longer sync in a faster one is named', () => {
+  it('are separate runs if each was started, and a far longer sync in a faster one counts too', () => {
     const text = [job(SLOW, 1700), job([0.2, 0.4, 1, 2000], 120_000)]
       .map((one) => `Starting 1 process\n${one}`)
       .join('');
-    expect(figuresIn(text)).toEqual(SLOW);
-    expect(readDelayFile(text, 'write').readAs).toContain('the longest of all, 2000 ms, is in job 2 (wal)');
+    const { readAs, choices } = readDelayFile(text, 'write');
+    expect(readAs).toContain('the slower of job 1 (wal) and job 2 (wal) at each percentile');
+    expect(figuresIn(text)).toEqual([14, 29, 88, 2000]);
+    expect(choices?.map(({ value }) => figuresIn(text, value)[3])).toEqual([2000, 190, 2000]);
   });
 
   it('differ if only their tails do', () => {
@@ -205,6 +239,12 @@ it.each([
   ['a run without syncs', sampleInput('advise/disk/fio-no-sync.txt'), 'ran without --fdatasync or --fsync'],
   ['terse output', '3;fio-3.33;a;0;0;0;0;1.000000%=0;200;8691', 'Use --output-format=normal or json'],
   ['JSON that is cut off', JSON_TEXT.slice(0, -40), 'The fio JSON is incomplete'],
+  ['JSON whose second report is cut off', JSON_TEXT + JSON_TEXT.slice(0, -40), 'The fio JSON is incomplete'],
+  [
+    'bins that lack some syncs',
+    report([binned('a', { 1e6: 9 }, 1e6)]).replace('"N": 9', '"N": 12'),
+    'counts 12',
+  ],
   ['text that is cut off', TEXT.slice(0, TEXT.indexOf('70.00th=[ 7700]')), 'lacks percentiles'],
 ])('fio output is refused: %s', (_what, text, words) => {
   expect(() => readDelayFile(text, 'write')).toThrow(words);

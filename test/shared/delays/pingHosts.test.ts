@@ -103,6 +103,8 @@ it.each([
   ['ping', 'write', pings(NEAR, [2])],
   ['ping', 'stall', pings(NEAR, [2])],
   ['fio', 'latency', sampleInput('advise/disk/fio-usec.txt')],
+  ['fio', 'stall', sampleInput('advise/disk/fio-usec.txt')],
+  ['ioping', 'stall', '4 KiB >>> . (ext4 /dev/sda1): request=2 time=417.5 us'],
   ['ioping', 'latency', '4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us'],
 ] as const)('the output of %s is refused as a %s', (tool, role, text) => {
   expect(() => readDelayFile(text, role)).toThrow(`This is ${tool} output, which measures a`);
@@ -113,7 +115,7 @@ it.each([
   ['no host', 'latency', 'icmp_seq=1 ttl=57 time=2 ms'],
   ['numbers', 'latency', '2\n3\n'],
   ['one column', 'latency', 'rtt_ms\n2\n3\n'],
-  ['ioping', 'write', '4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us'],
+  ['ioping', 'write', '4 KiB >>> . (ext4 /dev/sda1): request=2 time=417.5 us'],
 ] as const)('a file of %s is refused with a host that it lacks', (_, role, text) => {
   expect(() => readDelayFile(text, role, FAR)).toThrow(FAR);
 });

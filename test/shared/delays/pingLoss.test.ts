@@ -37,7 +37,7 @@ it.each<[string, string, number, number, number]>([
   ['duplicates', `${answers([1, 3])}${answers([3]).replace('ms', 'ms (DUP!)')}`, 2, 1, 3],
   [
     'two runs',
-    `${PING.replaceAll(/time=[\d.]+/g, 'time=1.5')}PING b (192.0.2.12)\n${answers([1, 2, 4], '192.0.2.12')}`,
+    `${PING.replaceAll(/time=[\d.]+/g, 'time=1.5').replace(/rtt .*/, '')}PING b (192.0.2.12)\n${answers([1, 2, 4], '192.0.2.12')}`,
     17,
     7,
     24,

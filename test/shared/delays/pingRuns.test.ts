@@ -73,7 +73,7 @@ describe('unlike runs of ping to one host', () => {
   });
 
   it('do not put a file beyond the loss that the advisor accepts', () => {
-    const file = read(runs([GOOD, run(20).fill(null, 10), GOOD]));
+    const file = read(runs([GOOD, run(20, 10, 21).map((ms) => (ms === 21 ? ms : null)), GOOD]));
     expect(file.facts.loss).toBe(0.5);
     expect(file.readAs).toMatch(/90 of 100 lost.*capped/);
   });
@@ -91,6 +91,29 @@ describe('unlike runs of ping to one host', () => {
     const file = read(runs([GOOD, run(20).fill(null), GOOD, GOOD]));
     expect(file.facts.loss).toBe(oneWay(0.25));
     expect(file.readAs).toContain('no response in run 2 of 4');
+  });
+});
+
+describe('one gap of 15 pings in 40 runs', () => {
+  const split = (from: number, length: number) => {
+    const times: Times = Array.from({ length: 1200 }, () => 20).fill(null!, from, from + 15);
+    return Array.from({ length: 1200 / length }, (_, at) => times.slice(length * at, length * (at + 1)));
+  };
+
+  it.each([
+    ['within a run', split(605, 30)],
+    ['at the start of a run', split(600, 30)],
+    ['at the end of a run', split(615, 30)],
+    ['across two runs', split(622, 30)],
+    ['across short runs', split(622, 4)],
+  ])('is an episode, as in one long run: %s', (_, all) => {
+    const [{ facts, episode }, long] = [read(runs(all)), read(runs(split(605, 1200)))];
+    expect({ facts, episode }).toEqual({ facts: long.facts, episode: long.episode });
+    expect(episode?.pauseMs).toBe(15_000);
+  });
+
+  it('does not hide the lasting loss of another run', () => {
+    expect(read(runs([...split(605, 100), LOSSY])).facts.loss).toBe(oneWay(0.2));
   });
 });
 

@@ -5,6 +5,7 @@ import { delayQuantile, longerThan, medianOf } from '../../../shared/delays/dela
 import { delayOfSamples, MOST_SAMPLES, type Distribution } from '../../../shared/delays/distribution';
 import { WAL_FSYNC } from '../../../shared/delays/etcdMetrics';
 import { fioJobsIn } from '../../../shared/delays/fioReport';
+import { isIopingOutput } from '../../../shared/delays/iopingOutput';
 import { worstOf } from '../../../shared/delays/linkFiles';
 import { ChoiceNeeded } from '../../../shared/delays/measured';
 import { readPingOutput } from '../../../shared/delays/pingOutput';
@@ -38,7 +39,7 @@ const UNLIKE_HOSTS =
 const THRESHOLDS_MS = [1000, 100, 10, 1];
 
 /**
- * Finds metrics pages and the output of fio and ping. Of several files of one kind, the slowest is used,
+ * Finds metrics pages and the output of fio, ioping and ping. Of several files of one kind, the slowest is used,
  * with the highest loss and the longest episode of any. Spikes in one ping file do not hide a distant host in another.
  */
 export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[]): MeasuredFiles {
@@ -94,7 +95,7 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
 }
 
 /**
- * Parses a metrics page, fio output or ping output. Returns null for any other file.
+ * Parses a metrics page, or the output of fio, ioping or ping. Returns null for any other file.
  *
  * @throws LabError `bad-file` for a measurement that cannot be used
  */
@@ -104,7 +105,7 @@ function measurementIn(system: LoggedSystem, { name, text }: TextFile): Measurem
       throw new LabError('bad-file', `Metrics are read only with etcd logs, and need ${WAL_FSYNC}.`);
     return { name, of: 'disk', isMetrics: true, ...readDelayFile(text, 'write', WAL_FSYNC) };
   }
-  if (fioJobsIn(text) !== null)
+  if (fioJobsIn(text) !== null || isIopingOutput(text))
     return { name, of: 'disk', isMetrics: false, ...readDelayFile(text, 'write') };
   if (readPingOutput(text, 'latency') === null) return null;
   const pings = readDelayFile(text, 'latency');
