@@ -14,7 +14,8 @@ import { LONGEST_DELAY_MS } from './distribution';
 import { LabError } from '../basics/errors';
 import { jsonRows } from './jsonRows';
 import { asOneColumn, isOneColumn, oneOrTwo, refuseCutNumbers, wholePairIn } from './splitNumbers';
-import { isSummaryRow, refuseUnlabeledSummary } from './summaryRows';
+import { totalsOf } from './statedTotals';
+import { checkSummaryRows, isSummaryRow, refuseUnlabeledSummary } from './summaryRows';
 import { timeHeaderOf, type TimeHeader } from './timeColumn';
 
 const NO_VALUE = /^(?:|-|\*|na|n\/a|nan|null|none|timeout|lost)$/i;
@@ -87,13 +88,20 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
     at,
     valuesMs,
   );
+  const summaries = body.filter(isSummaryRow);
+  checkSummaryRows(
+    summaries,
+    { ...totalsOf(valuesMs), count: rows.length },
+    says.unitMs ?? 1,
+    ({ cells, line }) => (isNumeric(cells[at] ?? '') ? plain(cells[at] ?? '', line) : ''),
+  );
   return {
     valuesMs,
     name: name ?? (width > 1 ? String(at + 1) : null),
     isRoundTrip: says.isRoundTrip,
     isBare,
     missing: rows.length - valuesMs.length,
-    summaryLines: body.filter(isSummaryRow).map(({ line }) => line),
+    summaryLines: summaries.map(({ line }) => line),
   };
 }
 
@@ -105,9 +113,10 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
     if (found !== undefined) return found;
     throw new LabError('bad-file', `There is no column ${wanted}. Available columns: ${names.join(', ')}.`);
   }
-  const best = Math.max(...columns.map(({ says }) => says.rank));
+  const ranked = columns.filter(({ at, says }) => !says.mayBeMoment || hasNumbers(rows, at));
+  const best = Math.max(...ranked.map(({ says }) => says.rank));
   const possible = columns.filter(({ at, says }) => !says.isOtherNumber && canBeDelays(rows, at));
-  const named = columns.filter(({ says }) => best > 0 && says.rank === best);
+  const named = ranked.filter(({ says }) => best > 0 && says.rank === best);
   const isSure = named.some(({ at, says }) => !says.mayBeMoment || !neverFalls(rows, at));
   const candidates = isSure || possible.length === 0 ? named : possible;
   if (candidates.length <= 1) return candidates[0];
@@ -129,6 +138,10 @@ function canBeDelays(rows: readonly TableRow[], at: number): boolean {
     numbers.length > 1 &&
     numbers.every((value, i) => i === 0 || Number(value) - Number(numbers[i - 1]) === 1);
   return !isCounter;
+}
+
+function hasNumbers(rows: readonly TableRow[], at: number): boolean {
+  return rows.some(({ cells }) => isNumeric(cells[at] ?? '') || isFormattedNumber(cells[at] ?? ''));
 }
 
 function neverFalls(rows: readonly TableRow[], at: number): boolean {

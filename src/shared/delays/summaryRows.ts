@@ -1,5 +1,7 @@
 import { LabError } from '../basics/errors';
+import { durationMs, plainNumber } from '../basics/quantity';
 import type { TableRow } from '../basics/table';
+import { checkReadWhole, leastRoundedTo, type Totals } from './statedTotals';
 
 const STATISTICS = [
   '(?:grand |sub-?)?totals?|sum|overall|average|avg|mean|median|min(?:imum)?|max(?:imum)?|count',
@@ -25,6 +27,31 @@ export function isSummaryRow({ cells }: TableRow): boolean {
   return (
     isSummaryLabel(cells.find((cell) => cell !== '') ?? '') || cells.some((cell) => LATER_LABEL.test(cell))
   );
+}
+
+/**
+ * Checks a column against the rows labelled `Count` and `Max`.
+ *
+ * @param figureIn returns a row's cell in that column
+ * @throws LabError `bad-file` if a row states more values than were read, or a longer one
+ */
+export function checkSummaryRows(
+  rows: readonly TableRow[],
+  read: Totals,
+  unitMs: number,
+  figureIn: (row: TableRow) => string,
+): void {
+  for (const row of rows) {
+    const label = row.cells.find((cell) => cell !== '') ?? '';
+    const check = (stated: Partial<Totals>): void => {
+      checkReadWhole(`Line ${row.line}`, 'values', stated, read);
+    };
+    if (/^count:?$/i.test(label)) check({ count: plainNumber(figureIn(row)) ?? 0 });
+    if (/^max(?:imum)?(?:[.:]| \(\w+\))?$/i.test(label)) {
+      const least = figureIn(row).replace(/^[\d.,]+/, (amount) => String(leastRoundedTo(amount)));
+      check({ maxMs: durationMs(least, unitMs) ?? 0 });
+    }
+  }
 }
 
 /**

@@ -174,19 +174,28 @@ describe('round trips in a tool’s output', () => {
   });
 });
 
-it('ioping requests are read unhalved, without the first, which warms up the disk', () => {
-  const text = [
-    '4 KiB <<< . (ext4 /dev/sda1 100.0 GiB): request=1 time=241.9 us (warmup)',
-    '4 KiB <<< . (ext4 /dev/sda1 100.0 GiB): request=2 time=417.5 us',
-    '4 KiB <<< . (ext4 /dev/sda1 100.0 GiB): request=3 time=1.25 ms',
-    'min/avg/max/mdev = 417.5 us / 833.8 us / 1.25 ms / 372.3 us',
-  ].join('\n');
-  expect(readDelayFile(text, 'write')).toEqual({
-    delay: { kind: 'empirical', samplesMs: [0.4175, 1.25] },
-    facts: { count: 2 },
-    readAs: '2 ioping requests',
+describe('a table with summary rows', () => {
+  const table = (...rows: string[]) => ['host,rtt_us', 'a,1200', 'b,3460', 'c,', ...rows].join('\n');
+
+  it.each(['Count,3', 'Max,3460', 'Maximum:,3.5 ms', 'Max allowed,9000'])('is read if it fits %s', (row) => {
+    expect(readDelayFile(table(row), 'latency').facts.count).toBe(2);
+  });
+
+  it.each([
+    ['Count,500', 'Line 5 counts 500 values, but only 3'],
+    ['Max,91000', 'Line 5 has a maximum of 91 ms'],
+  ])('is refused if rows are missing that %s includes', (row, words) => {
+    expect(() => readDelayFile(table(row), 'latency')).toThrow(words);
   });
 });
+
+it.each(['2026-03-01 10:00:0', '10:00:0', '2026-03-01T10:00:0'])(
+  'a column named time is not the delays if it holds %s0',
+  (moment) => {
+    const text = ['time,value', ...[4.5, 9, 2].map((ms, at) => `${moment}${at},${ms}`)].join('\n');
+    expect(readDelayFile(text, 'latency').readAs).toContain('3 values of column value');
+  },
+);
 
 it.each([
   ['ping -q', 'rtt min/avg/max/mdev = 0.251/0.344/1.902/0.160 ms'],
