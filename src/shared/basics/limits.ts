@@ -35,6 +35,7 @@ export const MAX_TABLE_COLUMNS = 1000;
 export const MAX_MATRIX_ROWS = 1000;
 /** Maximum total number of lines and labels in a Prometheus metrics page. */
 export const MAX_METRIC_VALUES = 1_000_000;
+export const MAX_METRIC_SERIES = 1000;
 export const MAX_FIO_REPORTS = 10_000;
 /** Maximum number of variables that the timeouts in a configuration may refer to. */
 export const MAX_VARIABLES = 100;

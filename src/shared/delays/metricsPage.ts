@@ -4,13 +4,9 @@ import { duration, plural } from '../basics/format';
 import { leaderChangesIn, PEER_ROUND_TRIP, uptimeIn, WAL_FSYNC } from './etcdMetrics';
 import { histogramCount } from './histogram';
 import { type DelayRole, type Measured } from './measured';
-import {
-  durationHistogram,
-  histogramNames,
-  isMetricsPage,
-  parseMetrics,
-  type DurationHistogram,
-} from './prometheus';
+import { overflowNotes, seriesToUse, type UsedSeries } from './metricSeries';
+import { histogramNames, isMetricsPage, parseMetrics } from './prometheus';
+import { ALL_PARTS } from './slowestPart';
 import { timeHeaderOf } from './timeColumn';
 
 /** The Prometheus histograms to use for each kind of delay, in order of preference. */
@@ -31,17 +27,29 @@ const ROLE_NAMES: Readonly<Record<DelayRole, string>> = {
 };
 const MAX_LISTED = 12;
 
-/** Reads delays from a Prometheus histogram. Null if the text is not Prometheus metrics. @throws LabError `bad-file` */
+/** Captures the histogram and the series in a selector: `wal_fsync`, `2` or `wal_fsync:2`. */
+const SELECTOR = new RegExp(String.raw`^(?:(.+):)?(\d+|${ALL_PARTS})$`);
+/** The most members whose uptimes are added up. */
+const MOST_MEMBERS = 25;
+
+/**
+ * Reads delays from a Prometheus histogram: those of all its series, or of the slowest if they clearly differ. Null if
+ * the text is not Prometheus metrics.
+ *
+ * @throws LabError `bad-file`
+ */
 export function readMetricsPage(text: string, role: DelayRole, wanted?: string): Measured | null {
   if (!isMetricsPage(text)) return null;
   const metrics = parseMetrics(text);
-  const name = chooseHistogram(histogramNames(metrics), role, wanted);
-  const histogram = durationHistogram(metrics, name);
-  if (histogram === null) throw new LabError('bad-file', `The histogram ${name} has no values yet.`);
-  const count = histogramCount(histogram.buckets);
-  const uptime = uptimeIn(metrics);
-  const leaderChanges = leaderChangesIn(metrics);
-  const notes = overflowNotes(histogram);
+  const [, wantedName, number] = SELECTOR.exec(wanted ?? '') ?? ['', wanted];
+  const name = chooseHistogram(histogramNames(metrics), role, wantedName);
+  const prefix = wantedName === undefined ? '' : `${wantedName}:`;
+  const series = seriesToUse(metrics, name, number, (one) => prefix + one);
+  if (series === null) throw new LabError('bad-file', `The histogram ${name} has no values yet.`);
+  const { used, buckets, choices, total } = series;
+  const count = histogramCount(buckets);
+  const { uptime, leaderChanges } = historyOf(series, name === PEER_ROUND_TRIP);
+  const notes = [...series.notes, ...overflowNotes(series)];
   if (name === PEER_ROUND_TRIP)
     notes.push('etcd records a smoothed average, which hides latency spikes, so prefer ping output');
   if (name.startsWith('etcd_disk_') && name !== WAL_FSYNC && role === 'write')
@@ -50,25 +58,33 @@ export function readMetricsPage(text: string, role: DelayRole, wanted?: string):
     notes.push(`uptime about ${duration(uptime.ms, 'coarse')}, estimated from ${uptime.source}`);
   if (leaderChanges !== null) notes.push(`${plural(leaderChanges, 'leader change')} since startup`);
   return {
-    delay: { kind: 'histogram', buckets: histogram.buckets },
+    delay: { kind: 'histogram', buckets },
     facts: {
       count,
+      ...(role === 'stall' && UNSUITABLE.latency.test(name) && { syncs: count }),
       ...(uptime !== null && { spanMs: uptime.ms }),
       ...(leaderChanges !== null && { leaderChanges }),
     },
     isRoundTrip: timeHeaderOf(name).isRoundTrip,
-    what: `${plural(count, 'value')} in the buckets of ${name}`,
+    what: `${plural(count, 'value')} in the buckets of ${name}${total > 1 && used.length === 1 ? `, ${used[0]?.label}` : ''}`,
     notes,
+    ...(choices && { choices }),
   };
 }
 
-/** Returns a note on the value assumed for samples in the +Inf bucket, or [] if that bucket is empty. */
-export function overflowNotes({ overflow }: DurationHistogram): string[] {
-  if (overflow === null) return [];
-  const { count, boundMs, assumedMs } = overflow;
-  return [
-    `${plural(count, 'value')} exceeded the last bound of ${boundMs} ms by an unknown amount (assumed: ${assumedMs} ms)`,
-  ];
+/** Returns the time in which the used values arose, summed over pooled members, and the leader changes of a single one. */
+function historyOf({ used, choices }: UsedSeries, arePeers: boolean) {
+  const counted = choices === undefined && !arePeers ? used : used.slice(0, 1);
+  const members = counted.length > MOST_MEMBERS ? [] : counted.map(({ ownMetrics }) => ownMetrics());
+  const uptimes = members.flatMap((metrics) => uptimeIn(metrics) ?? []);
+  const [[first], [only, another]] = [uptimes, members];
+  const ms = uptimes.reduce((sum, uptime) => sum + uptime.ms, 0);
+  const over = uptimes.length > 1 ? `, summed over ${uptimes.length} members` : '';
+  return {
+    uptime:
+      first !== undefined && uptimes.length === members.length ? { ms, source: first.source + over } : null,
+    leaderChanges: only !== undefined && another === undefined ? leaderChangesIn(only) : null,
+  };
 }
 
 function chooseHistogram(names: readonly string[], role: DelayRole, wanted?: string): string {

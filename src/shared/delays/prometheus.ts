@@ -2,21 +2,29 @@ import { hasMoreThan, MAX_METRIC_VALUES, tooMany } from '../basics/limits';
 import { LabError } from '../basics/errors';
 import { LONGEST_DELAY_MS } from './distribution';
 import type { Bucket } from './histogram';
+import { checkReadWhole } from './statedTotals';
 import { timeHeaderOf } from './timeColumn';
 
 const SAMPLE =
   /^\s*([a-zA-Z_:][\w:]*)(?:\s*\{(.*)\}\s*|\s+)([+-]?(?:[\d.]+(?:[eE][+-]?\d+)?|Inf)|NaN)(?:\s+([\d.]+))?\s*(?:#.*)?$/s;
 const LABEL = /\b(\w+)\s*=\s*"((?:[^"\\]|\\.)*)"/g;
+/** Captures the host in a URL, or the name in a heading such as `==> etcd-2.txt <==`. */
+const HOST = /\bhttps?:\/\/(?:[^\s/]{0,200}@)?([\w.:[\]-]{1,60})|^[#=-]+>? ([\w./-]{1,60})[ <=#-]*$/;
 /** Maximum length of a Prometheus sample line, in characters. Longer lines are skipped. */
 const MAX_SAMPLE_LENGTH = 100_000;
 /** Timestamps below this value are read as seconds (OpenMetrics), and all others as ms. */
 const FIRST_TIMESTAMP_MS = 1e11;
+
+/** Some clients read a histogram's count after its buckets, so it may be larger by a few values. */
+const COUNTED_MEANWHILE = 2;
 
 export interface MetricSample {
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
   /** Unix time of the scrape, or null if the line has no timestamp. */
   readonly atMs: number | null;
+  /** The host in the last line of other text, such as the command that fetched the page. */
+  readonly host?: string;
 }
 
 export type Metrics = ReadonlyMap<string, readonly MetricSample[]>;
@@ -31,10 +39,14 @@ export function parseMetrics(text: string): Metrics {
   if (hasMoreThan(MAX_METRIC_VALUES, ['\n', '='], text))
     throw tooMany('The page', MAX_METRIC_VALUES, 'lines and labels');
   const metrics = new Map<string, MetricSample[]>();
+  let host: string | undefined;
   for (const line of text.split(/[\r\n]+/)) {
-    const [, name, labels = '', value, timestamp] =
-      (line.length > MAX_SAMPLE_LENGTH ? null : SAMPLE.exec(line)) ?? [];
-    if (name === undefined) continue;
+    if (line.length > MAX_SAMPLE_LENGTH) continue;
+    const [, name, labels = '', value, timestamp] = SAMPLE.exec(line) ?? [];
+    if (name === undefined) {
+      if (!/^\s*(?:# (?:HELP|TYPE|EOF)\b|$)/.test(line)) host = HOST.exec(line)?.slice(1).join('');
+      continue;
+    }
     const samples = metrics.get(name) ?? [];
     metrics.set(name, samples);
     const at = Number(timestamp);
@@ -42,6 +54,7 @@ export function parseMetrics(text: string): Metrics {
       labels: Object.fromEntries(Array.from(labels.matchAll(LABEL), ([, key = '', is = '']) => [key, is])),
       value: Number(value),
       atMs: Number.isNaN(at) ? null : at * (at < FIRST_TIMESTAMP_MS ? 1000 : 1),
+      ...(host !== undefined && { host }),
     });
   }
   return metrics;
@@ -58,10 +71,13 @@ export function labelValues(metrics: Metrics, name: string, label: string): stri
   return (metrics.get(name) ?? []).flatMap(({ labels, value }) => (value === 0 ? [] : (labels[label] ?? [])));
 }
 
-export function mergeMetrics(pages: readonly Metrics[]): Metrics {
+/** Joins the pages of several hosts, each given with its host's name. */
+export function mergeMetrics(pages: readonly (readonly [host: string, page: Metrics])[]): Metrics {
   const merged = new Map<string, readonly MetricSample[]>();
-  for (const [name, samples] of pages.flatMap((page) => [...page]))
-    merged.set(name, [...(merged.get(name) ?? []), ...samples]);
+  for (const [host, page] of pages) {
+    for (const [name, samples] of page)
+      merged.set(name, [...(merged.get(name) ?? []), ...samples.map((sample) => ({ ...sample, host }))]);
+  }
   return merged;
 }
 
@@ -104,6 +120,9 @@ export function durationHistogram(metrics: Metrics, name: string): DurationHisto
     }
     [fromMs, below] = [toMs, upTo];
   }
+  const counted = sumOf(metrics.get(`${name}_count`));
+  if (counted > below + COUNTED_MEANWHILE)
+    checkReadWhole(`The histogram ${name}`, 'values', { count: counted }, { count: below, maxMs: 0 });
   return buckets.length === 0 ? null : { buckets, overflow };
 }
 

@@ -1,10 +1,11 @@
 import { LabError } from '../basics/errors';
-import { percent, percentTick } from '../basics/format';
+import { count, percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
 import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cluster/machineSettings';
 import { delayWithTail } from '../delays/delayTail';
 import { sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
+import { diskRemedy } from '../delays/measured';
 import { DEFAULT_GOAL, MAX_LOSS, type AdviceEnvironment, type AdviceRequest } from './advice';
 import type { ClusterDescription } from './description';
 import {
@@ -130,6 +131,17 @@ export function loggedStallsPerDay(log: DelayInput | undefined): number | undefi
 /** Returns the syncs per second in a file of write times, such as a metrics page, or undefined if it does not tell. */
 export function measuredWritesPerSecond(file: DelayInput | undefined): number | undefined {
   return rateIn(file, 'count', 1000, MAX_WRITES_PER_SECOND);
+}
+
+/** @throws LabError `bad-file` for a histogram of every sync that is given as stalls without a rate */
+export function checkStallRate(file: DelayInput | undefined, stallsPerDay?: number): void {
+  const { syncs, count: all } = file?.facts ?? {};
+  if (file?.delay.kind !== 'histogram' || syncs === undefined || syncs !== all) return;
+  if ((stallsPerDay ?? loggedStallsPerDay(file)) !== undefined) return;
+  throw new LabError(
+    'bad-file',
+    `The file of stalls has ${count(syncs)} disk syncs, and stalls are rare pauses of a whole server. ${diskRemedy()}`,
+  );
 }
 
 /** @throws LabError `bad-file` if a file shows more loss than the advisor models */

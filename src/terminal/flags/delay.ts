@@ -101,7 +101,7 @@ function delayFromFile(given: string, use: DelayRole | DelayUse): GivenDelay & N
   const fastest = choices?.at(-1);
   const how = hasSeveralHosts
     ? 'To give each pair of sites its own host in --places, or to use another, add its name'
-    : 'To use another job, add its number';
+    : 'To use another part of the file, add its number';
   if (fastest) note(plainLine(`${how}: empirical:${path}#${fastest.value}`));
   return { name: plainLine(given), delay: read, facts, episode };
 }

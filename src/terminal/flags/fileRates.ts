@@ -2,7 +2,11 @@ import { LabError } from '../../shared/basics/errors';
 import { same } from '../../shared/basics/same';
 import type { NamedFile } from '../../shared/delays/linkFiles';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { loggedStallsPerDay, measuredWritesPerSecond } from '../../shared/predict/adviceInputs';
+import {
+  checkStallRate,
+  loggedStallsPerDay,
+  measuredWritesPerSecond,
+} from '../../shared/predict/adviceInputs';
 import { describeExperiment } from '../../shared/predict/description';
 import { SETTINGS } from '../../shared/settings/settings';
 import { cellExperiments } from '../../shared/sweep/grid';
@@ -12,7 +16,9 @@ import type { Sweep } from '../../shared/sweep/sweep';
 
 function stallRate({ environment }: Experiment, files: readonly NamedFile[]): number | undefined {
   const { stall, stallsPerDay } = environment;
-  return stallsPerDay ?? loggedStallsPerDay(files.find(({ delay }) => same(delay, stall)));
+  const file = files.find(({ delay }) => same(delay, stall));
+  checkStallRate(file, stallsPerDay);
+  return stallsPerDay ?? loggedStallsPerDay(file);
 }
 
 /** Returns the highest write rate in the experiments' files, unless one of them states a rate or has a higher load. */

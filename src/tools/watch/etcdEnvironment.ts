@@ -8,19 +8,15 @@ import {
   startTimeMsIn,
   WAL_FSYNC,
 } from '../../shared/delays/etcdMetrics';
-import { histogramCount, histogramQuantile } from '../../shared/delays/histogram';
-import { overflowNotes } from '../../shared/delays/metricsPage';
-import {
-  durationHistogram,
-  mergeMetrics,
-  type DurationHistogram,
-  type Metrics,
-} from '../../shared/delays/prometheus';
+import { histogramCount, histogramQuantile, type Bucket } from '../../shared/delays/histogram';
+import { overflowNotes, seriesToUse, type UsedSeries } from '../../shared/delays/metricSeries';
+import { durationHistogram, mergeMetrics } from '../../shared/delays/prometheus';
 import type { Scrape } from './etcdEndpoint';
 import type { MemberPauses } from './etcdPauses';
 
 /** A member's metrics at the start and at the end of the watch; null where it did not serve them. */
 export interface MemberScrapes {
+  readonly name: string;
   readonly first: Scrape | null;
   readonly last: Scrape | null;
 }
@@ -33,7 +29,7 @@ export interface EtcdEnvironment {
   readonly roundTripP99Ms: number | null;
   readonly fsyncMs: number | null;
   readonly fsyncP99Ms: number | null;
-  /** Histogram of the WAL sync latency of all members. */
+  /** Histogram of the WAL sync latency of all members, or of the slowest if they clearly differ. */
   readonly persist: Distribution | null;
   /** Average WAL syncs per second on each member. */
   readonly syncsPerSecond: number | null;
@@ -50,12 +46,23 @@ export interface EtcdEnvironment {
 /** @param voters number of voters in the member list, or null to count the peers in the metrics */
 export function environmentIn(members: readonly MemberScrapes[], voters: number | null): EtcdEnvironment {
   const latest = members.flatMap(({ first, last }) => last ?? first ?? []);
-  const merged = mergeMetrics(latest.map(({ metrics }) => metrics));
+  const merged = mergeMetrics(
+    members.map(({ name, first, last }) => [name, (last ?? first)?.metrics ?? new Map()]),
+  );
   const notes: string[] = [];
-  const read = (name: string): DurationHistogram | null =>
-    histogramIn(merged, name, () => notes.push(`The histogram ${name} is malformed and was skipped.`));
+  const read = (name: string): UsedSeries | null =>
+    unlessMalformed(
+      () => seriesToUse(merged, name),
+      () => notes.push(`The histogram ${name} is malformed and was skipped.`),
+    );
   const [fsync, roundTrip] = [read(WAL_FSYNC), read(PEER_ROUND_TRIP)];
-  if (fsync !== null) notes.push(...overflowNotes(fsync).map((note) => `WAL syncs: ${note}.`));
+  for (const [title, series] of [
+    ['WAL syncs', fsync],
+    ['Round trips', roundTrip],
+  ] as const) {
+    const clauses = series === null ? [] : [...series.notes, ...overflowNotes(series)];
+    if (clauses.length > 0) notes.push(`${title}: ${clauses.join('; ')}.`);
+  }
   return {
     members: voters ?? Math.max(members.length, ...latest.map(({ metrics }) => peerCountIn(metrics) + 1)),
     roundTripMs: quantileOf(roundTrip, 0.5),
@@ -71,15 +78,18 @@ export function environmentIn(members: readonly MemberScrapes[], voters: number 
 
 export function syncsOf(member: MemberScrapes): MemberPauses['syncs'] {
   const bucketsIn = (scrape: Scrape | null): MemberPauses['syncs']['after'] =>
-    (scrape && histogramIn(scrape.metrics, WAL_FSYNC)?.buckets) ?? [];
+    (scrape && syncsIn(scrape)) ?? [];
   const { first, last } = member;
   return { before: isOneProcess(member) ? bucketsIn(first) : [], after: bucketsIn(last) };
 }
 
 /** Returns null for a malformed histogram instead of throwing, so that a long watch keeps its other results. */
-function histogramIn(metrics: Metrics, name: string, onMalformed?: () => void): DurationHistogram | null {
+function unlessMalformed<Histogram>(
+  read: () => Histogram | null,
+  onMalformed?: () => void,
+): Histogram | null {
   try {
-    return durationHistogram(metrics, name);
+    return read();
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     onMalformed?.();
@@ -87,18 +97,22 @@ function histogramIn(metrics: Metrics, name: string, onMalformed?: () => void): 
   }
 }
 
-function quantileOf(histogram: DurationHistogram | null, p: number): number | null {
+function syncsIn({ metrics }: Scrape): Bucket[] | undefined {
+  return unlessMalformed(() => durationHistogram(metrics, WAL_FSYNC))?.buckets;
+}
+
+function quantileOf(histogram: UsedSeries | null, p: number): number | null {
   return histogram && Number(threeDigits(histogramQuantile(p, histogram.buckets)));
 }
 
 /** WAL syncs per second per member since startup, the same period that the latency histogram covers. */
 function syncRateIn(scrapes: readonly Scrape[]): number | null {
   let [syncs, totalMs] = [0, 0];
-  for (const { metrics, uptimeMs } of scrapes) {
-    const histogram = histogramIn(metrics, WAL_FSYNC);
-    if (histogram === null || uptimeMs === null) continue;
-    syncs += histogramCount(histogram.buckets);
-    totalMs += uptimeMs;
+  for (const scrape of scrapes) {
+    const buckets = syncsIn(scrape);
+    if (buckets === undefined || scrape.uptimeMs === null) continue;
+    syncs += histogramCount(buckets);
+    totalMs += scrape.uptimeMs;
   }
   return totalMs === 0 ? null : Number(threeDigits((1000 * syncs) / totalMs));
 }

@@ -8,6 +8,7 @@ const scrape = (page: string, uptimeMs: number | null = 10_000) => ({
   uptimeMs,
 });
 const steady = (page: string, uptimeMs?: number | null): MemberScrapes => ({
+  name: 'a',
   first: scrape(page, uptimeMs),
   last: scrape(page, uptimeMs),
 });
@@ -28,6 +29,14 @@ it('the environment includes the member count and the delays from the members’
     syncsPerSecond: null,
     leaderChanges: null,
   });
+});
+
+it('the environment has the disk of the slowest member, and names it', () => {
+  const slow = { ...steady(metricsPage({ syncs: 100, slowSyncs: 20 })), name: 'b' };
+  const { fsyncP99Ms, persist, notes } = environmentIn([steady(metricsPage({ syncs: 1e5 })), slow], null);
+  expect(fsyncP99Ms).toBeGreaterThan(2048);
+  expect(persist).toEqual(environmentIn([slow], null).persist);
+  expect(notes.join()).toContain('only the slowest is used; series 2 (b)');
 });
 
 it('the environment keeps all buckets, even of a member that went down, with a per-member rate', () => {

@@ -17,7 +17,7 @@ const ROLES = [
   { role: 'stall', name: 'Stalls', about: 'An etcd or OVSDB log, a histogram or a CSV file' },
 ] as const;
 
-/** The last file whose jobs or hosts differ. Its text is not stored, so the choice ends with this component. */
+/** The last file whose disks or hosts differ. Its text is not stored, so the choice ends with this component. */
 const differing = shallowRef<(FileParts & { readonly role: DelayRole; readonly readAs: string }) | null>(
   null,
 );
@@ -68,7 +68,7 @@ const { asking, load } = useDelayFile(
     <div v-if="choice?.role === role" class="field-grid job">
       <SelectField
         :model-value="choice.chosen ?? ''"
-        :label="role === 'latency' ? 'Host' : 'fio job'"
+        :label="role === 'latency' ? 'Host' : 'Measurement'"
         :options="choice.choices"
         tip="The measurements in this file differ. Only the chosen one is used."
         @update:model-value="choice.choose($event)"

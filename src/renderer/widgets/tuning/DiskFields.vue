@@ -79,7 +79,7 @@ const { asking, load } = useDelayFile((file, _, parts) => {
   const { writesPerSecond } = resolveInputs({ persist: file }, ASSUMED_CONDITIONS).conditions;
   const message = `${file.readAs}${rateRemark(writesPerSecond)}`;
   void tuning.change({ persist: file.delay, ...(writesPerSecond !== undefined && { writesPerSecond }) });
-  toasts.done(message, parts && { label: 'Choose job', run: () => (asking.value = parts) });
+  toasts.done(message, parts && { label: 'Choose another', run: () => (asking.value = parts) });
 });
 </script>
 
@@ -117,5 +117,5 @@ const { asking, load } = useDelayFile((file, _, parts) => {
     "
     @enter="enter(medianMs, $event)"
   />
-  <HostDialog v-model="asking" of-jobs />
+  <HostDialog v-model="asking" of-disks />
 </template>

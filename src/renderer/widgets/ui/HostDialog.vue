@@ -2,8 +2,8 @@
 import UiDialog from './UiDialog.vue';
 import type { FileParts } from './useDelayFile';
 
-/** Asks which host of a ping file to use, or which job of fio's output. */
-defineProps<{ ofJobs?: boolean }>();
+/** Asks which host of a ping file to use, or which of a file's disks. */
+defineProps<{ ofDisks?: boolean }>();
 const parts = defineModel<FileParts | null>({ required: true });
 
 function choose(host: string): void {
@@ -16,10 +16,10 @@ function choose(host: string): void {
   <UiDialog
     v-if="parts"
     open
-    :title="ofJobs ? 'Choose a job' : 'Choose a host'"
+    :title="ofDisks ? 'Choose a measurement' : 'Choose a host'"
     :about="
-      ofJobs
-        ? `The jobs in ${parts.name} differ. Choose the one whose write times to use.`
+      ofDisks
+        ? `The measurements in ${parts.name} differ. Choose the one whose write times to use.`
         : `The hosts in ${parts.name} differ${parts.chosen === undefined ? ', and none is worst in every respect' : ''}. Choose the one whose round trips and loss to use.`
     "
     @update:open="parts = null"

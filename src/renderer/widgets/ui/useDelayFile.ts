@@ -3,10 +3,11 @@ import { textOfFile } from '../../../shared/basics/decodeText';
 import { messageOf } from '../../../shared/basics/errors';
 import { readDelayFile, type DelayFile, type DelayRole } from '../../../shared/delays/delayFile';
 import { ChoiceNeeded, type FileChoice } from '../../../shared/delays/measured';
+import { checkStallRate } from '../../../shared/predict/adviceInputs';
 import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { useToastStore } from '../../state/view/toastStore';
 
-/** The hosts or jobs of a loaded file, if they differ. */
+/** The hosts, jobs, runs or series of a loaded file, if they differ. */
 export interface FileParts {
   readonly name: string;
   readonly choices: readonly FileChoice[];
@@ -50,6 +51,7 @@ export function useDelayFile(
       });
       try {
         const { choices = known, ...read } = readDelayFile(text, role, wanted, keepsRoundTrips);
+        checkStallRate(read);
         if (role === 'latency') pingLoss.keep(name, read);
         const parts = choices ? partsOf(choices, wanted ?? choices[0]?.value) : null;
         // A dialog's fields are single links, for which the worst host of a file is no likelier than another.

@@ -15,7 +15,12 @@ import {
   timeoutsOf,
   type AdviceRequest,
 } from '../../../shared/predict/advice';
-import { ASSUMED_CONDITIONS, checkMeasuredLoss, resolveInputs } from '../../../shared/predict/adviceInputs';
+import {
+  ASSUMED_CONDITIONS,
+  checkMeasuredLoss,
+  checkStallRate,
+  resolveInputs,
+} from '../../../shared/predict/adviceInputs';
 import { withSiteLinks } from '../../../shared/predict/adviceLinks';
 import { MAX_ELECTIONS_PER_DAY, TIMING_INPUTS, type Observation } from '../../../shared/predict/evidence';
 import { withTraits } from '../../../shared/cluster/traits';
@@ -265,6 +270,7 @@ function requestOf(flags: Values<typeof FLAGS>, assumed = ASSUMED_CONDITIONS): A
   const stated = { p99DowntimeMs: flags.goalP99, splitVotes: flags.maxSplit };
   const links = flags.places?.files ?? [];
   if (loss === undefined) checkMeasuredLoss(worstOf([flags.latency, ...links]));
+  checkStallRate(stall, stallsPerDay);
   const places = parsePlaces(flags.places?.text ?? '');
   const { conditions, evidence } = resolveInputs(
     {
