@@ -22,7 +22,8 @@ type Labels = MetricSample['labels'];
 const MOST_LABEL_LENGTH = 80;
 
 const keyOf = (labels: Labels): string => JSON.stringify(Object.entries(labels).sort());
-const withoutBound = ({ le: _, ...labels }: Labels): Labels => labels;
+const withoutBound = (labels: Labels): Labels =>
+  Object.fromEntries(Object.entries(labels).filter(([label]) => label !== 'le'));
 
 /** Splits a metric's samples by page. A sample whose labels were seen before is on a later page. */
 function byPage(samples: readonly MetricSample[]): MetricSample[][] {
