@@ -46,6 +46,9 @@ export interface Assignment {
   readonly words: string;
 }
 
+/** Values by key. Null stands for a key's default. */
+export type ChosenValues = ReadonlyMap<string, number | null>;
+
 interface Value {
   readonly value: number;
   /** The undefined variable whose fallback the value rests on, if any. */
@@ -83,6 +86,7 @@ export class KeysInText {
   problem: string | null = null;
   readonly #layers: readonly (readonly string[])[];
   readonly #syntax: KeySyntax;
+  readonly #chosen: ChosenValues | undefined;
   readonly #inferred = new Map<string, number>();
   /** Cache of resolved variables. An entry is NaN during its own lookup, which breaks circular references. */
   readonly #variables = new Map<string, Value>();
@@ -92,12 +96,14 @@ export class KeysInText {
    * wins; different values in two sections are an error.
    * @param inherited for one of several servers in the text, the layers of sections that apply where `sections` and
    * earlier layers are silent
+   * @param chosen the values to take for keys that the text sets in conflict
    */
   constructor(
     text: string,
     sections: readonly string[],
     syntax: KeySyntax,
     inherited?: readonly (readonly string[])[],
+    chosen?: ChosenValues,
   ) {
     this.text = squeezed(text);
     this.active = squeezed(withoutComments(text));
@@ -109,6 +115,7 @@ export class KeysInText {
     );
     this.applying = inherited === undefined ? this.active : this.#layers.flat().join('\n');
     this.#syntax = syntax;
+    this.#chosen = chosen;
   }
 
   readonly numberAt: NumberAt = (key, otherwise) => {
@@ -162,6 +169,10 @@ export class KeysInText {
   }
 
   #lookUp(key: string): number | undefined {
+    if (this.#chosen?.has(key)) {
+      this.read.add(key);
+      return this.#chosen.get(key) ?? undefined;
+    }
     for (const names of this.#namesOf(key)) {
       const found = this.#valuesOf(names);
       const [first] = found;

@@ -1,7 +1,7 @@
 import type { Timing } from '../cluster/settings';
 import { nearestTiming, type ElectionRules } from './elections';
 import type { Guideline } from './guideline';
-import { KeysInText, type KeySyntax, type NumberAt } from './keysInText';
+import { KeysInText, type ChosenValues, type KeySyntax, type NumberAt } from './keysInText';
 import { originOf, unknownNames } from './origin';
 import { hasOtherKeyOf, isOtherObject } from './otherKeys';
 import { whyNotModelled } from './timingLimits';
@@ -53,6 +53,7 @@ export interface RaftSystem {
     text: string,
     sections?: readonly string[],
     inherited?: readonly (readonly string[])[],
+    chosen?: ChosenValues,
   ): Configuration | Problem;
   /** Parses a configuration text and returns only its setting, or why the text is invalid. */
   read(text: string): SystemSetting | Problem;
@@ -197,10 +198,10 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     guidelines = [],
     preVoteOff,
   } = definition;
-  const configuration: RaftSystem['configuration'] = (text, sections = [text], inherited) =>
+  const configuration: RaftSystem['configuration'] = (text, sections = [text], inherited, chosen) =>
     configurationOf(
       definition,
-      new KeysInText(text, sections, definition, inherited),
+      new KeysInText(text, sections, definition, inherited, chosen),
       inherited !== undefined,
     );
   return {

@@ -315,12 +315,10 @@ describe('a configuration file without timing keys', () => {
 });
 
 describe('readKeys', () => {
-  it('reports conflicting values for a key', () => {
+  it('takes the least stable of conflicting values', () => {
     const text =
       'a:\n  environment: {ETCD_ELECTION_TIMEOUT: 1000}\nb:\n  environment: {ETCD_ELECTION_TIMEOUT: 5000}';
-    expect(keysIn('etcd', text)).toBe(
-      'problem: ETCD_ELECTION_TIMEOUT is set to both 1000 and 5000 in this text: provide the settings of one server.',
-    );
+    expect(keysIn('etcd', text)).toContain('election-timeout 1000 ms');
   });
 
   it('reports a key without a number', () => {

@@ -1,14 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SystemId } from '../../../src/shared/systems';
-import { timeoutOf } from '../../../src/tools/advisor/candidates';
 import { readConfiguration } from '../../../src/tools/advisor/configuration/readKeys';
-
-/** Returns each server's timeout, the one timeout that all have, or the refusal. */
-function timeouts(id: SystemId, text: string) {
-  const read = readConfiguration(id, text);
-  if ('problem' in read) return read.problem;
-  return read.mixed?.servers.map(({ setting }) => timeoutOf(setting)) ?? timeoutOf(read.setting);
-}
+import { timeoutsIn as timeouts } from './timeoutsIn';
 
 const TUNED = 'performance {\n  raft_multiplier = 3\n}';
 const consul = (address: string, more = '') =>
@@ -45,36 +38,12 @@ const SERVERS: [string, SystemId, Files][] = [
       'tuning.hcl': 'advertise {\n  rpc = "192.0.2.2"\n}\nserver {\n  raft_multiplier = 3\n}',
     },
   ],
+  ['Vault with two addresses', 'vault', { 'vault.hcl': VAULT, 'zz.hcl': 'cluster_addr = "https://v1:8201"' }],
   [
     'Vault',
     'vault',
     { 'vault.hcl': VAULT, 'vault.env': 'VAULT_API_ADDR=https://lb:8200\nVAULT_CLUSTER_ADDR=https://v1:8201' },
   ],
-];
-/** The same for servers whose files only their folder holds together. */
-const IN_ONE_FOLDER: [string, SystemId, Files][] = [
-  [
-    'Consul with its role twice',
-    'consul',
-    {
-      'consul.hcl': consul('192.0.2.1', 'advertise_addr = "192.0.2.1"'),
-      'server.hcl': `server = true\nadvertise_addr = "192.0.2.2"\n${TUNED}`,
-    },
-  ],
-  [
-    'Consul in JSON with its role and multiplier twice',
-    'consul',
-    {
-      'base.json': json({
-        data_dir: '/c',
-        server: true,
-        bind_addr: '192.0.2.1',
-        performance: { raft_multiplier: 1 },
-      }),
-      'site.json': json({ server: true, bind_addr: '192.0.2.2', performance: { raft_multiplier: 3 } }),
-    },
-  ],
-  ['Vault with two addresses', 'vault', { 'vault.hcl': VAULT, 'zz.hcl': 'cluster_addr = "https://v1:8201"' }],
 ];
 
 const CAPTIONS: Record<string, (path: string, text: string) => string> = {
@@ -90,7 +59,7 @@ const pasted = (files: Files, folder = '/etc/consul.d/', caption = CAPTIONS['tai
     .map(([name, text]) => caption(folder + name, text))
     .join('\n');
 
-describe.each([...SERVERS, ...IN_ONE_FOLDER])('the files of one server of %s', (_, id, files) => {
+describe.each(SERVERS)('the files of one server of %s', (_, id, files) => {
   it.each(Object.keys(CAPTIONS))('are read as one under the captions of %s', (kind) => {
     const folders = [`/etc/${id}.d/`, `/${id}/config/`, './', ''];
     const read = folders.map((folder) => timeouts(id, pasted(files, folder, CAPTIONS[kind])));
@@ -122,63 +91,73 @@ it.each<[string, string]>([
     consul('a', `advertise_addr = "a"\n${TUNED}\n# /opt/x/net.hcl\nadvertise_addr = "b"`),
   ],
   ['an address in the environment', `bind_addr = "192.0.2.1"\n${TUNED}\nCONSUL_BIND_ADDR=192.0.2.2`],
-  [
-    'an excerpt of a file with another address',
-    pasted({ 'a.hcl': 'bind_addr = "a"', 'z.hcl': `bind_addr = "b"\n${TUNED}` }, '/etc/consul/'),
-  ],
-  [
-    'a fragment that repeats the data folder',
-    pasted({ 'consul.hcl': consul('a'), 'server.hcl': consul('b', TUNED) }),
-  ],
 ])('%s is no second server', (_, text) => {
   expect(timeouts('consul', text)).toBe(3000);
 });
 
-describe('several servers are told apart', () => {
-  const overridden = (n: number, more = '') =>
-    pasted({ 'consul.hcl': consul(`192.0.2.${n}`), 'zz.hcl': `bind_addr = "198.51.100.${n}"\n${more}` });
+const tuned = (multiplier: number) => TUNED.replace('3', String(multiplier));
+const overridden = (n: number, more = '') =>
+  pasted({ 'consul.hcl': consul(`192.0.2.${n}`), 'zz.hcl': `server = true\n${more}` });
 
-  it.each<[string, string]>([
-    [
-      'by their names in one folder',
-      pasted({ 'x.hcl': `node_name = "x"\n${TUNED}`, 'east.hcl': 'node_name = "y"' }),
-    ],
-    [
-      'by their data folders in one folder',
-      pasted({ 'one.hcl': `data_dir = "/a"\n${TUNED}`, 'two.hcl': 'data_dir = "/b"' }),
-    ],
-    [
-      'in a collection of whole files',
-      pasted({ 'east.hcl': consul('a', TUNED), 'west.hcl': consul('b') }, '/srv/dc/'),
-    ],
-    [
-      'in a collection of numbered files',
-      pasted({ 's1.hcl': `server = true\n${TUNED}`, 's2.hcl': 'server = true' }, '/srv/dc/'),
-    ],
-    ['by headings above their fragments', `# host 1\n${overridden(1, TUNED)}\n# host 2\n${overridden(2)}`],
-    ['by paths that come again', `${overridden(1, TUNED)}\n${overridden(2)}`],
-    [
-      'by their folders',
-      [overridden(1, TUNED), overridden(2)].map((text, n) => text.replaceAll('/etc/', `n${n}/`)).join('\n'),
-    ],
-  ])('%s', (_, text) => {
-    expect(timeouts('consul', text)).toEqual([3000, 5000]);
-  });
-
-  it('but a fragment after the last of them has no clear owner', () => {
-    const text = `${pasted({ 'consul.hcl': consul('a') })}\n${pasted({ 'consul.hcl': consul('b'), 'tuning.hcl': TUNED })}`;
-    expect(timeouts('consul', text)).toContain('several servers');
-  });
+it.each<[string, string]>([
+  ['by their names', pasted({ 'x.hcl': `node_name = "x"\n${TUNED}`, 'east.hcl': 'node_name = "y"' })],
+  ['by headings above their files', `# host 1\n${overridden(1, TUNED)}\n# host 2\n${overridden(2)}`],
+])('several servers are told apart %s', (_, text) => {
+  expect(timeouts('consul', text)).toEqual([3000, 5000]);
 });
 
-it.each([
-  ['tail', (path, line) => `==> ${path} <==\n${line}\n`],
-  ['grep -r', (path, line) => `${path}:${line}`],
-])('the fragment with the last name wins, in whichever order %s lists them', (_, listed) => {
-  const files = [
-    listed('/etc/consul.d/zz.hcl', 'performance { raft_multiplier = 10 }'),
-    listed('/etc/consul.d/consul.hcl', 'performance { raft_multiplier = 2 }'),
-  ];
-  for (const order of [files, files.toReversed()])
-    expect(readConfiguration('consul', order.join('\n')).setting.inShort).toBe('raft_multiplier 10');
+it.each<[string, string, number, SystemId?]>([
+  [
+    'whole files, one with the default',
+    pasted({ 'a.hcl': consul('a'), 'b.hcl': consul('b', tuned(9)) }),
+    5000,
+  ],
+  [
+    'files with only an address',
+    pasted({ 'a.hcl': 'bind_addr = "a"', 'z.hcl': `bind_addr = "b"\n${tuned(9)}` }),
+    5000,
+  ],
+  ['paths that come again', `${overridden(1, TUNED)}\n${overridden(2, tuned(9))}`, 3000],
+  ['excerpts', pasted({ 'a.hcl': TUNED, 'b.hcl': tuned(9) }), 3000],
+  [
+    'files in a collected folder',
+    pasted({ 'a.hcl': consul('a', TUNED), 'b.hcl': tuned(9) }, 'consul.d/'),
+    3000,
+  ],
+  ['files out of order', pasted({ 'z.hcl': TUNED, 'a.hcl': consul('a', tuned(9)) }), 3000],
+  ...['storage "raft" {\nnode_id = "a"\n@}', '{"storage": {"raft": {"node_id": "a", @"path": "/v"}}}'].map(
+    (block): [string, string, number, SystemId] => [
+      'a storage block that replaces another',
+      pasted(
+        { 'a.hcl': block.replace('@', '"performance_multiplier" = 9\n'), 'b.hcl': block.replace('@', '') },
+        '/etc/vault.d/',
+      ),
+      5000,
+      'vault',
+    ],
+  ),
+])('the least stable reading is taken of %s', (_, text, least, id = 'consul') => {
+  expect(timeouts(id, text)).toEqual({ least });
+});
+
+it('a later file in the folder of a server overrides its configuration', () => {
+  expect(timeouts('consul', pasted({ 'consul.hcl': consul('a', TUNED), 'zz.hcl': tuned(9) }))).toBe(9000);
+});
+
+it.each(Object.keys(CAPTIONS))(
+  'files that a server does not load are ignored under the captions of %s',
+  (kind) => {
+    for (const name of ['consul.hcl.bak', 'consul.hcl~', 'zz.conf', 'old.json.disabled']) {
+      const files = { [name]: consul('a', tuned(1)), 'consul.hcl': consul('a', TUNED) };
+      const text = pasted(files, undefined, CAPTIONS[kind]);
+      expect(timeouts('consul', text)).toBe(3000);
+      expect(readConfiguration('consul', text).origin.at(-1)).toContain(`Ignored /etc/consul.d/${name}`);
+    }
+  },
+);
+
+it('an ignored file does not take the next host’s heading with it', () => {
+  const host = (n: number) =>
+    `# host ${n}\n${pasted({ 'a.hcl': consul('a', tuned(n)), 'a.hcl.bak': tuned(9) })}`;
+  expect(timeouts('consul', host(1) + host(2))).toEqual([1000, 2000]);
 });

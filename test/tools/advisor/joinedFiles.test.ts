@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SystemId } from '../../../src/shared/systems';
-import { timeoutOf } from '../../../src/tools/advisor/candidates';
 import { clusterSizeIn } from '../../../src/tools/advisor/configuration/clusterSize';
-import { readConfiguration } from '../../../src/tools/advisor/configuration/readKeys';
+import { readConfiguration, type Configuration } from '../../../src/tools/advisor/configuration/readKeys';
+import { timeoutsIn } from './timeoutsIn';
 
 const T = 'ETCD_ELECTION_TIMEOUT';
 const unit = (command: string, line = '') =>
@@ -86,15 +86,18 @@ const CAPTIONS: Caption[] = [
   (text, _, number) => `# host ${number}\n${text}`,
   (text, _, number) => `Node ${number}:\n\`\`\`\n${text}\n\`\`\``,
   (text, name) => `=== ${name} ===\n${text}`,
-  (text, name) => `==> ${name}/server.conf <==\n${text}\n`,
-  (text) => `# /etc/server.conf\n${text}`,
-  (text, name) => `$ cat ${name}.conf\n${text}`,
   (text, name) => `root@${name}:~# cat /etc/server.conf\n${text}`,
   (text, name) => `[me@laptop ~]$ ssh ${name} cat /etc/server.conf\n${text}`,
   (text, name) => `${name} | CHANGED | rc=0 >>\n${text}`,
   (text, _, number) => text.replaceAll(/^/gm, `n${number}: `),
   (text, _, number) => `node${number}\n${text}`,
   (text, _, number) => `# host ${number}\n${text}`.replaceAll(/^/gm, '    '),
+];
+/** Captions that tell servers apart only if each has a name. */
+const OF_FILES: Caption[] = [
+  (text, name) => `==> ${name}/server.conf <==\n${text}\n`,
+  (text) => `# /etc/server.conf\n${text}`,
+  (text, name) => `$ cat ${name}.conf\n${text}`,
   (text) => `---\n${text}`,
 ];
 const UNCLEAR: Caption[] = [(text) => text, (text) => `${text}\n`, (text, name) => `# ${name}\n${text}`];
@@ -116,17 +119,12 @@ function fileOf(
     .replaceAll('%', String(number));
 }
 
-/** Returns each server's timeout, the one timeout that all have, or the refusal. */
-function timeouts(text: string, id: SystemId = 'etcd') {
-  const read = readConfiguration(id, text);
-  if ('problem' in read) return read.problem;
-  return read.mixed?.servers.map(({ setting }) => timeoutOf(setting)) ?? timeoutOf(read.setting);
-}
+const timeouts = (text: string, id: SystemId = 'etcd') => timeoutsIn(id, text);
 
 it.each(Object.entries(FILES))(
   'joined files give what each gives alone, in any order: %s',
   (_, [id, template]) => {
-    const captions = fc.constantFrom(...CAPTIONS, ...UNCLEAR);
+    const captions = fc.constantFrom(...CAPTIONS, ...OF_FILES, ...UNCLEAR);
     const property = fc.property(
       servers,
       captions,
@@ -139,9 +137,11 @@ it.each(Object.entries(FILES))(
           .join('\n');
         const joined = timeouts(text.replaceAll('\n', lineEnd), id);
         const differ = new Set(alone).size > 1;
-        const mayRefuse = differ && UNCLEAR.includes(caption) && typeof joined === 'string';
+        const hasNames = /@(?!:)|node\.id/.test(template);
+        const isUnclear = UNCLEAR.includes(caption) || (OF_FILES.includes(caption) && !hasNames);
+        const isOpen = differ && isUnclear && !Array.isArray(joined);
         const read = differ ? alone : alone[0];
-        expect(joined, text).toEqual(mayRefuse ? expect.stringContaining('several servers') : read);
+        expect(joined, text).toEqual(isOpen ? { least: Math.min(...alone.map(Number)) } : read);
       },
     );
     fc.assert(property, { seed: 1, numRuns: Number(process.env['RAFT_LAB_SEEDS'] ?? 40) });
@@ -173,7 +173,6 @@ describe('in a paste of several servers,', () => {
       `u@a:~$ grep ELECTION f\n${T}=5000\nu@b:~$ grep ELECTION f\nu@b:~$`,
       [5000, 1000],
     ],
-    ['grep’s prefixes name the files', `n1/etcd.conf:7:${T}=2000\nn2/etcd.conf:7:${T}=5000`, [2000, 5000]],
     [
       'a heading may stand for all',
       `# node 1\nETCD_NAME=a\n# node 2\nETCD_NAME=b\n# all nodes\n${T}=5000`,
@@ -191,11 +190,6 @@ describe('in a paste of several servers,', () => {
       'consul',
     ],
     ['the first caption may be missing', `ETCD_NAME=a\n${T}=5000\n# node2\nETCD_NAME=b`, [5000, 1000]],
-    [
-      'drop-ins alone are servers',
-      [2, 5].map((n) => `# /e/etcd.service.d/t.conf\n[Service]\nEnvironment=${T}=${n}000\n`).join(''),
-      [2000, 5000],
-    ],
     [
       'commands need no name',
       'k3s server --etcd-arg election-timeout=9000\nk3s server --server https://a',
@@ -222,21 +216,41 @@ describe('in a paste of several servers,', () => {
     expect(timeouts(text, id)).toEqual(expected);
   });
 
-  it.each<[string, string]>([
+  it.each<[string, string, number?]>([
+    ['grep’s lines', `n1/etcd.conf:7:${T}=2000\nn2/etcd.conf:7:${T}=5000`, 2000],
+    [
+      'drop-ins alone',
+      [2, 5].map((n) => `# /e/etcd.service.d/t.conf\n[Service]\nEnvironment=${T}=${n}000\n`).join(''),
+      2000,
+    ],
     ['files without a boundary', `ETCD_NAME=a\n${T}=5000\nETCD_NAME=b`],
     ['excerpts of units', `Environment=${T}=5000\nExecStart=etcd --name a\nExecStart=etcd --name b`],
     ['a file that no unit loads', `${loading('a', '/e/a')}${loading('b', '/e/b')}# /e/x\n${T}=5000`],
-    ['unlike files that disagree', `# east.env\n${T}=2000\n# west.env\n${T}=5000`],
-    ['one host’s variables', '[etcd]\ne[1:3]\n# host_vars/e1.yml\netcd_election_timeout: 5000'],
+    ['unlike files that disagree', `# east.env\n${T}=2000\n# west.env\n${T}=5000`, 2000],
     [
       'a drop-in below another unit',
       `${loading('a', '/e/a')}${loading('b', '/e/b')}# /e/a.service.d/t.conf\nEnvironment=${T}=5000`,
     ],
-    ['headings in prose', `On the first server:\n${T}=2000\nOn the other one:\n${T}=5000`],
+    ['headings in prose', `On the first server:\n${T}=2000\nOn the other one:\n${T}=5000`, 2000],
     ['embedded files', 'data:\n  a: |\n    name: a\n    election-timeout: 5000\n  b: |\n    name: b'],
     ['a list of members', `members:\n- {ETCD_NAME: a, ${T}: 5000}\n- {ETCD_NAME: b}`],
-  ])('a value without a clear owner is refused: %s', (_kind, text) => {
+  ])('a value without a clear owner gives the least stable reading: %s', (_kind, text, least = 1000) => {
+    expect(timeouts(text)).toEqual({ least });
+  });
+
+  it('one host’s variables are refused', () => {
+    const text = '[etcd]\ne[1:3]\n# host_vars/e1.yml\netcd_election_timeout: 5000';
     expect(timeouts(text)).toMatch(/timeout=5000.*one server/i);
+  });
+
+  it('the least stable reading has the longest heartbeat interval that is valid', () => {
+    const file = (name: string, ms: number) =>
+      `# ${name}.env\n${T}=${ms}\nETCD_HEARTBEAT_INTERVAL=${ms / 10}\n`;
+    const { unused } = readConfiguration(
+      'etcd',
+      file('a', 3000) + file('b', 2000) + file('c', 9000),
+    ) as Configuration;
+    expect(unused).toContain('reading: election-timeout 2000 ms, heartbeat-interval 300 ms');
   });
 
   it('each server has its name and version, and counts as a node', () => {

@@ -68,7 +68,9 @@ describe.each(Object.entries(TEXTS))('%s:', (_reader, template) => {
           const words = `${option[0]}=${value}`;
           const alone = readConfiguration(id, words) as Configuration;
           const isNamed = read.unused?.includes(words) === true;
-          expect(isNamed, `${words} in\n${text}`).toBe(!used.includes(alone.setting.inShort));
+          const conflicts =
+            isNamed && read.unused!.includes(`least stable reading: ${alone.setting.inShort}`);
+          expect(isNamed && !conflicts, `${words} in\n${text}`).toBe(!used.includes(alone.setting.inShort));
         }
       }
     },

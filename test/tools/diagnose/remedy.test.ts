@@ -253,22 +253,12 @@ describe('the current settings', () => {
   });
 
   it.each([
-    ['the last of one server’s fragments', '/tmp/a/consul.d/zz.json', '', 'raft_multiplier 10'],
-    ['the last of its fragments on Windows', 'C:\\tmp\\a\\consul.d\\zz.json', '', 'raft_multiplier 10'],
-    [
-      'the shorter ones if each file has a name',
-      '/tmp/a/consul.d/zz.json',
-      '"node_name": "b", ',
-      'raft_multiplier 2',
-    ],
-    ['the shorter ones of two folders', '/tmp/b/consul.d/zz.json', '', 'raft_multiplier 2'],
-  ])('are %s', (_, path, name, inShort) => {
+    ['/tmp/consul.d/zz.hcl', 'raft_multiplier 2'],
+    ['C:\\consul.d\\consul.hcl.bak', 'raft_multiplier 10'],
+  ])('come from the files that a server loads, which may include %s', (path, inShort) => {
     const files = [
-      file(`{${name}"bind_addr": "192.0.2.9", "performance": {"raft_multiplier": 10}}`, path),
-      file(
-        'server = true\nnode_name = "a"\nbind_addr = "192.0.2.1"\nperformance { raft_multiplier = 2 }',
-        path.replace('/b/', '/a/').replace('zz.json', 'consul.hcl'),
-      ),
+      file('performance { raft_multiplier = 2 }', path),
+      file('performance { raft_multiplier = 10 }', '/tmp/consul.d/consul.hcl'),
     ];
     const { current } = remedyFor({ ...findingsOf([], NO_SETTINGS), system: 'consul' }, files);
     expect(current?.setting.inShort).toBe(inShort);
@@ -277,7 +267,7 @@ describe('the current settings', () => {
   it('are the shorter ones of two files', () => {
     const files = [file('ETCD_ELECTION_TIMEOUT=5000', 'a'), file('ETCD_ELECTION_TIMEOUT=2000', 'b')];
     expect(remedyFor(findingsOf([], NO_SETTINGS), files).notes).toEqual([
-      'a and b set different timeouts. The shorter one, in b, is used.',
+      'a and b set different timeouts. The shorter one, in b, is used. Leave it out if the other overrides it.',
     ]);
   });
 

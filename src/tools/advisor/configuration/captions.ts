@@ -8,6 +8,8 @@ export interface Part {
   /** The part's captions without their hosts. The parts of like hosts have a shape in common. */
   readonly shapes: readonly string[];
   readonly text: string;
+  /** Set if the caption cannot be a mere comment, as with a prompt or `# host 1`. */
+  readonly isPlain: boolean;
 }
 
 interface Caption {
@@ -15,6 +17,7 @@ interface Caption {
   readonly shape?: string;
   /** Set if the label is a host, whose parts all belong together. */
   readonly isHost?: true;
+  readonly isPlain?: boolean;
   /** The part of the line that is configuration. */
   readonly kept?: string;
 }
@@ -36,7 +39,7 @@ const NUMBERED_HOST =
   /(?<![\w./-])(?:(?:node|host|server|member|master|machine|controller|broker)[ -](?:\d+|[a-z])(?![\w.])|\d+(?:\.\d+){3})|^(?:on )?(?!ipv\d|v\d)[a-z][\w-]*\d(?:\.[a-z][\w-]*){2,}$|^(?:on )?(?!ipv\d|v\d)[a-z][\w-]*\d(?=$|:| [(/])/i;
 const ALL_HOSTS = /^(?:(?:on|for) )?(?:all|every|each) (?:node|host|server|member|machine)s?$/i;
 const PATH =
-  /^(?:(?:file|source):? |(?:sudo )?(?:systemctl )?cat )?([\w.~@-]*\/[\w./@-]+|[\w.@-]+\.(?:ya?ml|conf|hcl|json|toml|env|service|properties|sh|txt))$/i;
+  /^(?:(?:file|source):? |(?:sudo )?(?:systemctl )?cat )?([\w.~@-]*\/[\w./@~-]+|[\w.@-]+\.(?:ya?ml|conf|(?:hcl|json)[\w.~-]*|toml|env|service|properties|sh|txt))$/i;
 const DROP_IN = /\.service\.d\//;
 
 function headingIn(line: string): string {
@@ -48,7 +51,7 @@ function headingIn(line: string): string {
 const remoteHost: Boundary = (line) => {
   const [output, ansibleHost, parallelHost] = REMOTE_OUTPUT.exec(line) ?? [];
   if (output !== undefined)
-    return { label: ansibleHost ?? parallelHost ?? '', shape: 'output', isHost: true };
+    return { label: ansibleHost ?? parallelHost ?? '', shape: 'output', isHost: true, isPlain: true };
   const [, afterUser, alone, command = ''] = PROMPT.exec(line) ?? [];
   const label = SSH_HOST.exec(command)?.[1] ?? afterUser ?? alone;
   if (label === undefined) return null;
@@ -57,6 +60,7 @@ const remoteHost: Boundary = (line) => {
     label,
     shape: stemOf(command.replaceAll(label, '')),
     isHost: true,
+    isPlain: true,
     kept: setsOptions ? command : '',
   };
 };
@@ -70,7 +74,12 @@ function hostHeading(names: ReadonlySet<string>): Boundary {
     const label = isName ? heading : NUMBERED_HOST.exec(heading)?.[0].replace(/^on /i, '');
     const isRemark = heading.includes('=') || heading.split(' ').length > LONGEST_HEADING_WORDS;
     if (label === undefined || isRemark) return null;
-    return { label, shape: isName ? 'host' : stemOf(label.toLowerCase()), isHost: true };
+    return {
+      label,
+      shape: isName ? 'host' : stemOf(label.toLowerCase()),
+      isHost: true,
+      isPlain: label.includes(' '),
+    };
   };
 }
 
@@ -93,8 +102,12 @@ const rule: Boundary = (line) => (/^(?:[-=]{3,}|```\w*)$/.test(line) ? {} : null
 
 export const SCRIPT_BOUNDARIES: readonly Boundary[] = [remoteHost, opening(/^#!\//)];
 
+export const HOST_BOUNDARIES: readonly Boundary[] = [remoteHost, hostHeading(new Set())];
+
 /** Returns the kinds of boundary in a text whose servers have these names, the most telling first. */
 export function boundariesFor(names: readonly string[]): readonly Boundary[] {
+  // Files without different names may as well be those of one server.
+  if (names.length < 2) return HOST_BOUNDARIES;
   return [
     remoteHost,
     hostHeading(new Set(names)),
@@ -108,28 +121,29 @@ export function boundariesFor(names: readonly string[]): readonly Boundary[] {
 
 /** Cuts a text at each line of one kind. The first part is the text before the first such line. */
 export function cut(text: string, boundary: Boundary): Part[] {
-  let current = { label: '', shapes: new Set<string>(), lines: new Array<string>() };
+  let current = { label: '', isPlain: false, shapes: new Set<string>(), lines: new Array<string>() };
   const parts = new Map<string | number, typeof current>([[0, current]]);
   for (const line of text.split('\n')) {
     const caption = boundary(line.trimEnd());
     if (caption !== null) {
-      const { label = '', shape, isHost } = caption;
+      const { label = '', shape, isHost, isPlain = false } = caption;
       const key = isHost ? label : parts.size;
-      current = parts.get(key) ?? { label, shapes: new Set(), lines: [] };
+      current = parts.get(key) ?? { label, isPlain, shapes: new Set(), lines: [] };
       parts.set(key, current);
       if (shape) current.shapes.add(shape);
     }
     current.lines.push(caption === null ? line : (caption.kept ?? ''));
   }
-  return [...parts.values()].map(({ label, shapes, lines }) => ({
+  return [...parts.values()].map(({ label, isPlain, shapes, lines }) => ({
     label,
+    isPlain,
     shapes: [...shapes],
     text: lines.join('\n'),
   }));
 }
 
 /** Captures the source and the rest of a line from grep, pdsh or `docker compose logs`. */
-const PREFIXED = /^([\w./@-]{1,200})(?::\d+:|: ?| +\| )(.*)$/;
+const PREFIXED = /^([\w./@~-]{1,200})(?::\d+:|: ?| +\| )(.*)$/;
 
 /** Rewrites lines that each begin with their host or file as one captioned part per source. Keeps any other text. */
 export function withCaptions(text: string): string {

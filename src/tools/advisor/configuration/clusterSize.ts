@@ -10,6 +10,7 @@ import { repaired } from './pastedText';
 import { statedReplicas } from './replicas';
 import { treesIn } from './sections';
 import { serversAmong } from './servers';
+import { withoutUnloaded } from './unloadedFiles';
 
 const ASSIGNED = String.raw`\\?["']?(?:\s+value:|\s*[=:]| )\s*(?:[>|]-?\s+)?["']?`;
 const EXPECTED = new RegExp(String.raw`bootstrap[-_]?expect${ASSIGNED}(\d+)`, 'i');
@@ -34,7 +35,10 @@ export function clusterSizeIn(id: SystemId, configuration: string): number | nul
     const active = withoutComments(text);
     return (
       statedVoters(active) ??
-      ifPlausible(id, listedServers(id, hostsInPaste(id, configuration, trees))) ??
+      ifPlausible(
+        id,
+        listedServers(id, hostsInPaste(id, withoutUnloaded(id, configuration).text, trees).hosts),
+      ) ??
       ifPlausible(id, statedReplicas(id, trees ?? [])) ??
       ifPlausible(id, joinedServers(id, active))
     );

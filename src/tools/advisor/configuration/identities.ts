@@ -1,6 +1,6 @@
 import { withoutComments } from '../../../shared/systems/withoutComments';
 
-/** This file finds the values that identify a server: its names, its data folder and its addresses. */
+/** This file finds the values that identify a server: its names and its addresses. */
 
 const assigned = (key: string, value = String.raw`\w[\w.:/-]*`): RegExp =>
   new RegExp(
@@ -9,7 +9,7 @@ const assigned = (key: string, value = String.raw`\w[\w.:/-]*`): RegExp =>
   );
 
 /** Each pattern captures a name that no two servers share. */
-export const NAMES = [
+const NAMES = [
   // The --name that follows `docker run` is the container's.
   String.raw`\bETCD_NAME|^(?:\{ ?"?| {0,2}")?name|--name(?<!(?:docker|podman) run(?:(?!--name).){0,500}--name)|etcdserver: name|starting an etcd server.{0,1000}?"name"`,
   String.raw`\bnode[-_]name|^server_name`,
@@ -17,18 +17,12 @@ export const NAMES = [
   'initial-advertise-peer-urls|INITIAL_ADVERTISE_PEER_URLS',
 ].map((key) => assigned(key));
 export const IDENTITIES = [...NAMES, assigned(String.raw`^(?:advertise-addr|node-ip)|network:\s+hostname`)];
-/** Captures the address that stands for the name of a Consul or Vault server that has none. */
-export const OWN_ADDRESS = assigned('^(?:advertise|cluster)_addr');
-export const DATA_FOLDER = assigned(
-  String.raw`\bdata[-_]dir|_DATA_DIR|\blog\.dirs|\braft"?[ =:]{0,40}\{[^}]{0,300}?\bpath`,
-  String.raw`[\w./][\w.:/\\-]*`,
-);
 
 /**
  * Each pattern captures an address of Consul, Nomad or Vault. Addresses are weak marks: servers may share that of a load
  * balancer, and one server may override its own.
  */
-const ADDRESSES = [
+export const ADDRESSES = [
   ...[
     'bind_addr',
     'advertise_addr',
@@ -46,40 +40,20 @@ const ADDRESSES = [
   ),
 ].map((key) => assigned(key, String.raw`[\w[][\w.:/[\]-]*`));
 /** Matches a default that another file of the same server may override. */
-const ANY_HOST = /(?:^|\/)(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\[::1?\])(?::|$)/;
+export const ANY_HOST = /(?:^|\/)(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\[::1?\])(?::|$)/;
 
 /** Matches the start of a Patroni file, which is often pasted with etcd's and names a database server. */
 const PATRONI = /^(?:name(?:space)?:.*\n){0,2}scope:.*\n(?:name(?:space)?:.*\n){0,2}/gm;
-
-/** The active text of the fragments of one server, or of any other one file. A later fragment overrides an earlier one. */
-export type Fragments = readonly string[];
 
 /** Returns the part of a text that the patterns are matched against. */
 export function activeIn(text: string): string {
   return withUsualIndent(withoutComments(text)).replaceAll('\\\n', ' ').replaceAll(PATRONI, '');
 }
 
-/** Lists the different values that a pattern captures, without those that a later fragment overrides. */
-export function valuesIn(files: readonly Fragments[], pattern: RegExp): string[] {
-  const values = files.flatMap(
-    (fragments) =>
-      fragments
-        .map((text) => Array.from(text.matchAll(pattern), ([, value = '']) => value))
-        .findLast(({ length }) => length > 0) ?? [],
-  );
+/** Lists the different values that a pattern captures. */
+export function valuesIn(text: string, pattern: RegExp): string[] {
+  const values = Array.from(text.matchAll(pattern), ([, value = '']) => value);
   return [...new Set(values)].filter((value) => value !== 'default');
-}
-
-/** Returns the pattern of the address that tells more servers apart than their names do, if any. */
-export function tellingAddress(
-  files: readonly Fragments[],
-  named: readonly (readonly string[])[],
-): RegExp | undefined {
-  const counts = ADDRESSES.map(
-    (pattern) => valuesIn(files, pattern).filter((one) => !ANY_HOST.test(one)).length,
-  );
-  const most = Math.max(...counts);
-  return most > 1 && named.every(({ length }) => length < most) ? ADDRESSES[counts.indexOf(most)] : undefined;
 }
 
 /** Indents JSON by two spaces, by which the patterns tell a server's own keys from nested ones. */

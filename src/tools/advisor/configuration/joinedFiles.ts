@@ -1,21 +1,14 @@
 import type { SystemId } from '../../../shared/systems';
 import { isLogLine } from '../../../shared/systems/logLines';
 import { withoutComments } from '../../../shared/systems/withoutComments';
-import { boundariesFor, cut, fileHeading, SCRIPT_BOUNDARIES, withCaptions, type Part } from './captions';
-import { joinedFragments } from './fragments';
+import { boundariesFor, cut, SCRIPT_BOUNDARIES, withCaptions, type Part } from './captions';
 import { checkReading, HOST_COST, type Host } from './host';
 import { hostsIn } from './hosts';
+import { checkHostVariables, openValuesIn, timingIn, type OpenValues } from './openValues';
 import { asTyped, repaired, unindented } from './pastedText';
 import { programsIn } from './script';
-import { sectionsIn, treesIn } from './sections';
+import { sectionsIn, sectionsOf, treesIn } from './sections';
 import { serverMarks, type ServerMarks } from './serverMarks';
-import {
-  checkAllAlike,
-  checkFilesAgree,
-  checkHostVariables,
-  checkListedMembers,
-  timingIn,
-} from './valueOwners';
 
 /** This file splits a paste of several servers' files into hosts. */
 
@@ -31,47 +24,54 @@ const FOR_ALL_HOSTS = /(?<![a-z])(?:common|shared)(?![a-z])/i;
 const ROLE =
   /(?<![\w.-])(?:server|client)"?\s*[=:{][\s{]*(?:"?enabled"?\s*[=:]\s*)?(?:true|false)|process[._]roles.*/gi;
 
+interface Paste {
+  /** Empty for a paste that describes one server, or does not tell its servers apart. */
+  readonly hosts: readonly Host[];
+  readonly open?: OpenValues;
+}
+
 /**
- * Lists the hosts in a paste of one or more files. Empty for a paste that describes one server, or all servers alike.
+ * Lists the hosts that a paste of one or more files names, or else the values that it leaves open.
  *
  * @param trees the repaired paste as parsed by `treesIn`
- * @throws LabError `bad-argument` if the paste does not show which server has a timing value
+ * @throws LabError `bad-argument` for Ansible's variables of one host
  */
-export function hostsInPaste(
-  id: SystemId,
-  pasted: string,
-  trees: readonly unknown[] | null,
-): readonly Host[] {
+export function hostsInPaste(id: SystemId, pasted: string, trees: readonly unknown[] | null): Paste {
   const listed = hostsIn(repaired(pasted), trees);
   const text = withCaptions(unindented(asTyped(pasted)));
   checkHostVariables(id, text);
   const isScript = trees === null && listed.some(({ command }) => command !== undefined);
   const isParsed = trees !== null && !repeatsDocuments(text, trees);
-  if (listed.length > 0 && (isParsed || (trees === null && !isScript))) return listed;
+  if (listed.length > 0 && (isParsed || (trees === null && !isScript))) return { hosts: listed };
 
   const whole = serverMarks(text);
   // A script that starts servers in the background runs them all in one shell, whatever its comments say.
   const boundaries = isScript && /(?<!&)& ?$/m.test(text) ? SCRIPT_BOUNDARIES : boundariesFor(whole.names);
   let count = whole.count;
   for (const boundary of boundaries) {
-    const joined = boundary === fileHeading ? joinedFragments(text) : null;
-    const files = filesOf(id, joined ?? cut(text, boundary), whole);
+    const files = filesOf(id, cut(text, boundary));
     const servers = byServer(serverFiles(files, whole));
     count = Math.max(count, servers.length);
-    const hosts = hostsOf(servers, files);
-    if (hosts !== null && hosts.length >= whole.count) return hosts;
+    const hosts = hostsOf(id, servers, files);
+    const fewest = servers.every(([{ isPlain }]) => isPlain) ? whole.names.length : whole.count;
+    if (hosts !== null && hosts.length >= fewest) return { hosts };
     // A finer boundary would only hide the file whose owner is unknown.
     if (servers.length >= Math.max(2, whole.count)) break;
-    // A finer boundary would part the fragments of the only server.
-    if (joined !== null && whole.count < 2) break;
   }
-  if (isScript && !sharesUnitValues(id, listed)) return listed;
+  if (isScript && !sharesUnitValues(id, listed)) return { hosts: listed };
   // A single parsed file may list its servers' names apart from the values that they share.
   const isOneFile = isParsed && trees.length === 1 && count === whole.count;
-  if (count > 1 && !isOneFile) checkAllAlike(id, text, count, whole.names);
-  if (isParsed) checkListedMembers(id, text, trees);
-  else checkFilesAgree(id, text);
-  return listed;
+  return { hosts: listed, open: isOneFile ? openInFile(id, text, trees) : openValuesIn(id, text, count) };
+}
+
+/** Finds the open values in a parsed file, in which only some members of a list may have a value beside their name. */
+function openInFile(id: SystemId, text: string, trees: readonly unknown[]): OpenValues {
+  const entries = trees.every(Array.isArray)
+    ? trees.flat().map((item) => sectionsOf(item).join('\n'))
+    : sectionsIn(text, 0, trees);
+  const members = entries.filter((entry) => serverMarks(entry).name !== undefined).join('\n');
+  const ofMembers = openValuesIn(id, members, serverMarks(members).names.length, []);
+  return new Map([...openValuesIn(id, entries.join('\n'), 1, entries), ...ofMembers]);
 }
 
 /** Whether YAML holds several files in a way in which parsing keeps only the last. */
@@ -85,14 +85,14 @@ function repeatsDocuments(text: string, trees: readonly unknown[]): boolean {
 }
 
 /** Describes the parts of a cut. Returns none if the cut leaves the text whole, or goes through a block. */
-function filesOf(id: SystemId, parts: readonly Part[], whole: ServerMarks): File[] {
+function filesOf(id: SystemId, parts: readonly Part[]): File[] {
   if (parts.length < 2) return [];
   checkReading(parts.length * HOST_COST);
   const isClosed = (text: string): boolean => text.split('{').length === text.split('}').length;
   if (!parts.every(({ text }) => isClosed(withoutComments(text)))) return [];
   return parts.map((part) => ({
     ...part,
-    ...serverMarks(part.text, whole),
+    ...serverMarks(part.text),
     setsTiming: timingIn(id, part.text).size > 0,
   }));
 }
@@ -120,7 +120,7 @@ function serverFiles(files: readonly File[], whole: ServerMarks): readonly File[
 }
 
 /** Returns null unless the servers' files are several, and each timing value in the other files has a known owner. */
-function hostsOf(groups: readonly ServerFiles[], files: readonly File[]): Host[] | null {
+function hostsOf(id: SystemId, groups: readonly ServerFiles[], files: readonly File[]): Host[] | null {
   if (groups.length < 2) return null;
   const servers = groups.flat();
   const isServer = new Set(servers);
@@ -142,7 +142,7 @@ function hostsOf(groups: readonly ServerFiles[], files: readonly File[]): Host[]
       .filter((other) => !other.setsTiming || group.some((server) => loads(server, other)))
       .map(({ text }) => text);
     const shown = (hasOwnNames && name) || (hasOwnLabels && label) || `server ${at + 1}`;
-    return hostsOfServer(group, shown, shared);
+    return hostsOfServer(id, group, shown, shared);
   });
   return hosts.some(({ length }) => length === 0) ? null : hosts.flat();
 }
@@ -159,7 +159,12 @@ function byServer(files: readonly File[]): ServerFiles[] {
 }
 
 /** Reads one server's files as if they were given alone. Returns no host if they still hold several servers. */
-function hostsOfServer(files: readonly File[], name: string, shared: readonly string[]): Host[] {
+function hostsOfServer(
+  id: SystemId,
+  files: readonly File[],
+  name: string,
+  shared: readonly string[],
+): Host[] {
   const text = repaired(files.map((file) => file.text).join('\n'));
   const active = withoutComments(text).replaceAll('\\\n', ' ');
   const unitCommand = active.match(/(?<=^[ \t]{0,20}ExecStart=).+/gm)?.join(' ');
@@ -167,7 +172,9 @@ function hostsOfServer(files: readonly File[], name: string, shared: readonly st
   const listed = unitCommand === undefined ? hostsIn(text, trees) : [];
   const isOneList = listed.length > 0 && trees !== null && !repeatsDocuments(text, trees);
   if (files.some(hasForeignDropIn)) return [];
-  if (!isOneList && files.some(({ count }) => count > 1)) return [];
+  const isOpen = ({ count, isPlain, text: own, fewest }: File): boolean =>
+    count > 1 && (!isPlain || openValuesIn(id, own, Math.max(1, fewest)).size > 0);
+  if (!isOneList && files.some((file) => file.names.length > 1 || isOpen(file))) return [];
   if (listed.length > 0) {
     return listed.map((host) => ({
       ...host,

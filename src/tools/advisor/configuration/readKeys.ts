@@ -4,13 +4,13 @@ import { checkSize } from '../../../shared/basics/limits';
 import { same } from '../../../shared/basics/same';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { checkReading, HOST_COST, type Host } from './host';
-import { inLoadOrder } from './fragments';
 import { hostsInPaste } from './joinedFiles';
+import { leastStable } from './leastStable';
 import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mixedSettings';
 import { LISTS_HOSTS, repaired } from './pastedText';
 import { sectionsIn, treesIn } from './sections';
 import { serversAmong } from './servers';
-import { serverMarks } from './serverMarks';
+import { withoutUnloaded } from './unloadedFiles';
 import { unusedTimeouts, type UnusedTimeouts } from './unusedTimeouts';
 import type {
   Configuration as OneConfiguration,
@@ -35,31 +35,37 @@ const UNPARSED_HOSTS =
 export function readConfiguration(id: SystemId, given: string): Configuration | Problem {
   try {
     checkSize('This text', given.length, 'configuration');
-    const ordered = inLoadOrder(given);
-    // Moving a file could move the heading of the next server with it.
-    const pasted = ordered === given || serverMarks(given).count > 1 ? given : ordered;
-    const text = repaired(pasted);
-    const trees = treesIn(text);
-    const sections = sectionsIn(text, 0, trees);
-    const hosts = hostsInPaste(id, pasted, trees);
-    const servers = readServers(id, text, hosts);
-    if ('problem' in servers) return servers;
-    const hasOwnGroup = hosts.some(
-      ({ form, kinds }) => form === 'machine' && kinds.some((kind) => kind.includes(id)),
-    );
-    const read = combined(servers, SYSTEMS[id].configuration(text, sections), hasOwnGroup);
-    if ('problem' in read) return read;
-    const unused = unusedTimeouts(text, sections, servers.length > 0 ? servers : [read]);
-    const isUnparsed = trees === null && hosts.length === 0 && LISTS_HOSTS.test(text) && !read.isAssumed;
-    return {
-      ...read,
-      ...(isUnparsed && { origin: [UNPARSED_HOSTS, ...read.origin] }),
-      ...unused,
-    };
+    const { text: pasted, unloaded } = withoutUnloaded(id, given);
+    const read = readLoaded(id, pasted);
+    if ('problem' in read || unloaded.length === 0) return read;
+    const ignored = `Ignored ${namesOf(unloaded.map((name) => ({ name })))}: ${read.system.name} loads only its own .hcl and .json files.`;
+    return { ...read, origin: [...read.origin, ignored] };
   } catch (error) {
     if (error instanceof LabError) return { problem: error.message };
     throw error;
   }
+}
+
+function readLoaded(id: SystemId, pasted: string): Configuration | Problem {
+  const text = repaired(pasted);
+  const trees = treesIn(text);
+  const sections = sectionsIn(text, 0, trees);
+  const { hosts, open } = hostsInPaste(id, pasted, trees);
+  if (open !== undefined && open.size > 0) return leastStable(id, text, sections, open);
+  const servers = readServers(id, text, hosts);
+  if ('problem' in servers) return servers;
+  const hasOwnGroup = hosts.some(
+    ({ form, kinds }) => form === 'machine' && kinds.some((kind) => kind.includes(id)),
+  );
+  const read = combined(servers, SYSTEMS[id].configuration(text, sections), hasOwnGroup);
+  if ('problem' in read) return read;
+  const unused = unusedTimeouts(text, sections, servers.length > 0 ? servers : [read]);
+  const isUnparsed = trees === null && hosts.length === 0 && LISTS_HOSTS.test(text) && !read.isAssumed;
+  return {
+    ...read,
+    ...(isUnparsed && { origin: [UNPARSED_HOSTS, ...read.origin] }),
+    ...unused,
+  };
 }
 
 /** Reads a text once for each of the system's servers among its hosts. */

@@ -5,7 +5,7 @@ import type { Configuration } from '../../../shared/systems/system';
 const MOST_NAMED = 6;
 
 export interface UnusedTimeouts {
-  /** A warning that names the timing values in the text that no server got. Undefined if all were used. */
+  /** A warning that names the timing values in the text that no server got, or that conflict. */
   readonly unused?: string | undefined;
   /** Whether a server was given the default of an option for which the text has an unused value. */
   readonly isDefaultInDoubt?: boolean | undefined;

@@ -5,8 +5,8 @@ import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../advisor/configuration/readKeys';
 import { clusterSizeIn } from '../../advisor/configuration/clusterSize';
-import { asOneServer, fragmentsAmong } from '../../advisor/configuration/fragments';
 import { serverMarks } from '../../advisor/configuration/serverMarks';
+import { unloadedAmong } from '../../advisor/configuration/unloadedFiles';
 import { TRAITS } from '../systemTraits';
 import type { Problem } from '../../../shared/systems/system';
 import {
@@ -61,10 +61,7 @@ export function currentConfiguration(
   const conflict = (name: string, { setting }: Read): string =>
     `${name} sets ${setting.inShort}, but the logs show ${contradiction(setting, findings.settings) ?? logged.setting.inShort}.`;
   const candidates = readFiles(findings, files);
-  const usable = [...new Set(candidates.map(({ read }) => read))].flatMap((read) => {
-    const names = candidates.filter((one) => one.read === read).map(({ name }) => name);
-    return 'problem' in read ? [] : [{ name: names.join(' + '), read }];
-  });
+  const usable = candidates.flatMap(({ name, read }) => ('problem' in read ? [] : [{ name, read }]));
   const uses = (chosen: Read | null): OtherFileUse[] =>
     candidates.map(({ name, read }) => {
       if ('problem' in read) return unusedFile(name, read.problem);
@@ -101,7 +98,7 @@ export function currentConfiguration(
     if (read.isAssumed) return [];
     if (!agrees(read)) return `${conflict(name, read)} The logs are used.`;
     if (file === undefined || timeoutOf(read) === timeoutOf(file.read)) return [];
-    return `${name} and ${file.name} set different timeouts. The shorter one, in ${file.name}, is used.`;
+    return `${name} and ${file.name} set different timeouts. The shorter one, in ${file.name}, is used. Leave it out if the other overrides it.`;
   });
   const read = file === undefined ? logged : withLoggedPreVote(findings, file.read);
   return {
@@ -164,21 +161,23 @@ function readGiven(findings: Findings, given: string, logged: Read | null): Read
     : { ...read, unused: alone.unused, isDefaultInDoubt: alone.isDefaultInDoubt };
 }
 
-/** Reads each file. The fragments of one server share the reading of their joined text. */
 function readFiles(findings: Findings, files: readonly TextFile[]): { name: string; read: Read | Problem }[] {
-  const each = files.map((file) => ({ ...file, read: readFile(findings, file.text) }));
-  for (const fragments of fragmentsAmong(each.filter(({ read }) => !('problem' in read)))) {
-    if (fragments.length === 1) continue;
-    const read = readFile(findings, asOneServer(fragments.map(({ text }) => text)));
-    if (!('problem' in read)) for (const fragment of fragments) fragment.read = read;
-  }
-  return each;
+  const unloaded = unloadedAmong(
+    findings.system,
+    files.map(({ name }) => name),
+  );
+  return files.map(({ name, text }) => ({
+    name,
+    read: unloaded.includes(name)
+      ? { problem: 'The server loads only its own .hcl and .json files.' }
+      : readFile(findings, text),
+  }));
 }
 
 function readFile(findings: Findings, text: string): Read | Problem {
   const { name } = SYSTEMS[findings.system];
   const unknown = {
-    problem: `It is not a log or a configuration of ${name}, nor metrics, fio or ping output.`,
+    problem: `It is not a log or a configuration of ${name}, nor metrics or the output of fio, ioping or ping.`,
   };
   if (text.trim() === '') return { problem: 'It is empty.' };
   // Parse without the version comment first, because that comment could make unrelated text pass as a configuration.
