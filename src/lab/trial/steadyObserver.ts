@@ -35,9 +35,10 @@ interface QuorumLoss extends Leadership {
 
 /**
  * Counts spurious elections (docs/measuring.md) and leaderless time in an undisturbed cluster. Requires all node events
- * since a known cluster state, in chronological order. At most one election is counted per leader's term, because
- * further terms are a consequence of the first. When counting elections, a leader that stepped down under CheckQuorum
- * remains the leader until it crashes or a new one is elected.
+ * since a known cluster state, in chronological order. One election is counted per leader's term, because further terms
+ * are a consequence of the first, unless a node campaigns again while a majority still follows that leader. When
+ * counting elections, a leader that stepped down under CheckQuorum remains the leader until it crashes or a new one is
+ * elected.
  */
 export class SteadyObserver {
   readonly #servers: readonly NodeId[];
@@ -53,6 +54,8 @@ export class SteadyObserver {
   #spurious = 0;
   /** Term of the last leader against which a spurious election was counted. */
   #countedTerm = -1;
+  /** For each node, the term of the last leader against which it campaigned. */
+  readonly #opposedTerms = new Map<NodeId, number>();
   /** The last leader that stepped down under CheckQuorum. Null once it has been replaced or has crashed. */
   #quorumLoss: QuorumLoss | null = null;
 
@@ -123,7 +126,10 @@ export class SteadyObserver {
     const gaveUp =
       this.#quorumLoss !== null && this.#quorumLoss.term > (leads?.term ?? -1) ? this.#quorumLoss : null;
     const led = gaveUp ?? leads;
-    if (led === null || term <= led.term || led.term === this.#countedTerm) return;
+    if (led === null || term <= led.term) return;
+    const isAgain = this.#opposedTerms.get(candidate) === led.term && this.followed?.term === led.term;
+    this.#opposedTerms.set(candidate, led.term);
+    if (led.term === this.#countedTerm && !isAgain) return;
     if (!this.#reachesMajority(led.leader)) return;
     this.#countedTerm = led.term;
     this.#spurious += 1;

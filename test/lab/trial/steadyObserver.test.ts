@@ -192,3 +192,8 @@ describe('time without a leader', () => {
     expect(watch.end(3500).leaderlessMs).toBe(500);
   });
 });
+
+it('each campaign of a follower counts while a majority follows the leader', () => {
+  for (const term of [2, 3, 4]) see(stands(1000 * term, 5, term));
+  expect(watch.end(9000)).toMatchObject({ spuriousElections: 3, leaderlessMs: 0 });
+});
