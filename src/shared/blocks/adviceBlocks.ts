@@ -309,7 +309,7 @@ function changeSection({ request, description: { place, rollout }, change }: Sys
   if (worst === undefined) return null;
   const observed = request.evidence?.observed;
   const rate = observed ? spuriousWithSource(worst, observed) : predictedPerDay(worst.perDay);
-  const risk = `Spurious elections during the rollout: ${observed?.perDay === worst.perDay ? 'up to the ' : ''}${rate}.`;
+  const risk = `Spurious elections during the rollout: ${observed?.perDay === worst.perDay && worst.perDay > 0 ? 'up to the ' : ''}${rate}.`;
   return rolloutSection(
     place,
     change.map(({ setting }) => setting.text),

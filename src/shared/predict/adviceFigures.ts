@@ -187,8 +187,7 @@ export function systemFigures(
       return { ...figure, value: perDay(observed.perDay), basis: `observed${periodOf(observed)}` };
     }
     if (observed && outlook.spurious.isBound) {
-      const basis = observed.forMs === undefined ? 'the observed rate' : boundOf(observed);
-      return { ...figure, value: `up to ${perDay(outlook.spurious.perDay)}`, basis };
+      return { ...figure, value: upTo(outlook.spurious), basis: boundOf(observed) };
     }
     const isExtrapolated = (outlook.spurious.unexplained ?? 0) > 0;
     const assumed = areAssumed(request, 'stalls') ? 'stall length' : 'fall with the timeout';
@@ -199,14 +198,20 @@ export function systemFigures(
 /** Formats a system's rate of spurious elections with its source: the user's observation, or the model. */
 export function spuriousWithSource(rate: SpuriousRate, observed?: Observation): string {
   if (observed?.perDay === rate.perDay) return `${perDay(rate.perDay)} observed${periodOf(observed)}`;
-  if (observed && rate.isBound) return `up to ${perDay(rate.perDay)}, ${boundOf(observed)}`;
+  if (observed && rate.isBound) return `${upTo(rate)}, ${boundOf(observed)}`;
   const source =
     (rate.unexplained ?? 0) > 0 ? ', extrapolated from the observed rate' : ' according to the model';
   return predictedPerDay(rate.perDay) + source;
 }
 
+function upTo(rate: SpuriousRate): string {
+  return rate.perDay === 0 ? perDay(0) : `up to ${perDay(rate.perDay)}`;
+}
+
 function boundOf(observed: Observation): string {
-  return `the 95% upper bound of the ${perDay(observed.perDay)} observed${periodOf(observed)}`;
+  if (observed.forMs === undefined) return 'the observed rate';
+  const seen = observed.perDay === 0 ? 'no election' : `the ${perDay(observed.perDay)}`;
+  return `the 95% upper bound of ${seen} observed${periodOf(observed)}`;
 }
 
 /** Formats an observation's period as " over 10 min", or returns '' if the period is unknown. */
