@@ -106,7 +106,8 @@ function rateOf(
   times: readonly (number | null)[],
 ): { spanMs?: number; note: string } {
   const enter = `so enter the stalls per day${flagHint('--stalls-per-day')}, or a default rate is assumed`;
-  if (stalls.some(({ atMs }) => atMs === null)) return { note: `timestamps are missing or mixed, ${enter}` };
+  if (stalls.some(({ atMs }) => atMs === null))
+    return { note: `timestamps are missing, mixed or without a date, ${enter}` };
   const sorted = times.filter((ms) => ms !== null).sort((a, b) => a - b);
   const coveredMs = (sorted.at(-1) ?? 0) - (sorted[0] ?? 0);
   const covered = `it covers ${duration(coveredMs, 'coarse')}`;

@@ -205,6 +205,8 @@ export interface Findings {
     readonly preVote?: boolean;
     /** The Raft performance multiplier of Consul, Vault or Nomad. */
     readonly multiplier?: number;
+    /** The leader lease of hashicorp/raft, which does not show its timeouts. */
+    readonly leaseMs?: number;
     /** Time of the last change of settings in the logs, Unix ms. Earlier elections happened under other settings. */
     readonly changedAtMs?: number;
     /** The shortest observed wait before an election timeout fired. Set only if the logs do not state the timeout. */

@@ -5,6 +5,8 @@ export interface SystemTraits {
   readonly runsEtcd: boolean;
   /** Whether a leader steps down when its lease expires, before a follower can win an election. */
   readonly hasLease: boolean;
+  /** Whether one multiplier sets the lease and the timeouts, so that a logged lease shows the timeouts. */
+  readonly hasMultiplier: boolean;
   /** Whether a leader that loses its majority starts an election immediately instead of logging the loss of quorum. */
   readonly campaignsWithoutQuorum: boolean;
   /** Whether a leader transfers leadership before a graceful shutdown. */
@@ -28,6 +30,7 @@ export interface SystemTraits {
 const USUAL = {
   runsEtcd: false,
   hasLease: false,
+  hasMultiplier: false,
   campaignsWithoutQuorum: false,
   transfersOnStop: false,
   hasFixedTimeouts: false,
@@ -36,12 +39,18 @@ const USUAL = {
   logsTransfers: true,
 };
 const ETCD: SystemTraits = { ...USUAL, runsEtcd: true, preVoteBy: 'flag', leaderLoggedBy: 'all' };
-const HASHICORP: SystemTraits = { ...USUAL, hasLease: true, preVoteBy: 'upgrade', leaderLoggedBy: 'winner' };
+const HASHICORP: SystemTraits = {
+  ...USUAL,
+  hasLease: true,
+  hasMultiplier: true,
+  preVoteBy: 'upgrade',
+  leaderLoggedBy: 'winner',
+};
 
 export const TRAITS: Readonly<Record<LoggedSystem, SystemTraits>> = {
   etcd: { ...ETCD, transfersOnStop: true },
   k3s: { ...ETCD, logsSignals: false, unitPattern: 'k3s|rke2|Lightweight' },
-  'hashicorp-raft': HASHICORP,
+  'hashicorp-raft': { ...HASHICORP, hasMultiplier: false },
   consul: { ...HASHICORP, leaderLoggedBy: 'some' },
   nomad: HASHICORP,
   vault: { ...HASHICORP, startsSealed: true },

@@ -210,12 +210,16 @@ it('a stalled leader’s late lines are not taken for a wrong clock', async () =
   expect(findings.notes.join()).not.toMatch(/clock/);
 });
 
-it('a recreated cluster is diagnosed as a startup, not a crash', async () => {
-  const later = Object.entries(asFiles(incident('etcd-03').logs)).map(
-    ([name, text]) => [`new/${name}`, text] as const,
-  );
-  const findings = await findingsOf({ ...asFiles(incident('etcd-17').logs), ...Object.fromEntries(later) });
-  expect(inShort(findings)).toEqual(['2:m1 startup', '3:m3 leader-stall', '2:m3 startup', '3:m2 crash']);
+it('a recreated cluster is diagnosed as a startup, unless it has another ID', async () => {
+  const both = (id: string) => {
+    const later = Object.entries(asFiles(incident('etcd-03').logs)).map(
+      ([name, text]) => [`new/${name}`, text.replaceAll('e398a7449b85a00b', id)] as const,
+    );
+    return findingsOf({ ...asFiles(incident('etcd-17').logs), ...Object.fromEntries(later) });
+  };
+  const elections = inShort(await both('f0d1bf0871ef5c68'));
+  expect(elections).toEqual(['2:m1 startup', '3:m3 leader-stall', '2:m3 startup', '3:m2 crash']);
+  await expect(both('e398a7449b85a00b')).rejects.toThrow(/different clusters.*from new\/m1\.log:6/);
 });
 
 it('a client’s line in an OVSDB log is not mistaken for a server restart', async () => {

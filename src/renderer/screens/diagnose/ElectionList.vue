@@ -44,7 +44,7 @@ const open = computed(() => rows.value[openRow.value]?.election ?? null);
 const trace = computed(() => open.value && loggedTraceOf(open.value, props.diagnosis.members));
 const withoutTimeline = computed(() =>
   open.value?.atMs === null
-    ? 'There is no timeline, because these log lines have no timestamps.'
+    ? 'There is no timeline, because these log lines lack full timestamps.'
     : `Only the last ${count(MAX_TIMELINES)} elections have a timeline.`,
 );
 

@@ -11,6 +11,7 @@ import type { LogStream } from '../logs/logStream';
 import { TRAITS } from '../systemTraits';
 import { AFTER_START, periodBefore } from './account';
 import { alignClocks } from './clocks';
+import { refuseSeveralClusterIds } from './clusterIds';
 import { ClusterSize } from './clusterSize';
 import { Complaints, type Period } from './complaints';
 import { electionIn } from './election';
@@ -50,12 +51,13 @@ export function findingsIn(
 ): Omit<Findings, 'files'> {
   const dated = streams.flatMap(({ lastTime }) => (lastTime?.hasYear === true ? [lastTime.ms] : []));
   const nearMs = dated.length > 0 ? Math.max(...dated) : Date.now();
+  const isStated = streams.some(({ complaints }) =>
+    complaints.patterns.some(({ cause }) => CONFUSING.includes(cause?.id ?? '')),
+  );
+  if (!isStated) refuseSeveralClusterIds(streams);
   try {
     return findingsOf(system, streams, membersIn(streams, nearMs), nearMs, nodes);
   } catch (error) {
-    const isStated = streams.some(({ complaints }) =>
-      complaints.patterns.some(({ cause }) => CONFUSING.includes(cause?.id ?? '')),
-    );
     if (!(error instanceof LabError) || !isStated) throw error;
     const notes = [
       'The elections were not analyzed, because the members contradict each other. Diagnose each log on its own to see them.',

@@ -2,7 +2,7 @@ import { unreachable } from '../../../shared/basics/errors';
 import type { Findings } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs, waitQuantile } from '../../../shared/systems/elections';
-import { TIMEOUT_MS } from '../../../shared/systems/multiplier';
+import { LEASE_MS, TIMEOUT_MS } from '../../../shared/systems/multiplier';
 import type { SystemSetting } from '../../../shared/systems/system';
 import { offersPreVote, TRAITS } from '../systemTraits';
 
@@ -28,7 +28,7 @@ export function loggedConfiguration(findings: Logged): string {
 }
 
 function loggedKeys(findings: Logged): Record<string, string | number | boolean | undefined> {
-  const { heartbeatMs, preVote } = findings.settings;
+  const { heartbeatMs, leaseMs = LEASE_MS, preVote } = findings.settings;
   const timeoutMs = loggedTimeoutMs(findings);
   const multiplier = timeoutMs === undefined ? undefined : timeoutMs / TIMEOUT_MS;
   const isDisabled = preVote === undefined ? undefined : !preVote;
@@ -44,7 +44,13 @@ function loggedKeys(findings: Logged): Record<string, string | number | boolean 
       return { performance_multiplier: multiplier };
     case 'hashicorp-raft': {
       const timeout = timeoutMs === undefined ? undefined : `${timeoutMs}ms`;
-      return { HeartbeatTimeout: timeout, ElectionTimeout: timeout, PreVoteDisabled: isDisabled };
+      const lease = leaseMs === LEASE_MS ? undefined : `${leaseMs}ms`;
+      return {
+        HeartbeatTimeout: timeout,
+        ElectionTimeout: timeout,
+        LeaderLeaseTimeout: lease,
+        PreVoteDisabled: isDisabled,
+      };
     }
     case 'ovsdb':
       return { 'election-timer': timeoutMs };
@@ -104,6 +110,7 @@ export function impliedTiming(
   const likelyMs = Math.max(
     USUAL_TICKS * (heartbeatMs ?? 0),
     waitMs,
+    ((settings.leaseMs ?? 0) * TIMEOUT_MS) / LEASE_MS,
     1000 * Math.ceil(timeoutAtLeastMs / 1000),
   );
   const isBounded = !isRetimed && timeoutAtMostMs < Infinity;

@@ -40,7 +40,7 @@ export function notesOn(
       `The lines of ${filtered} look like grep output, so a missing message is not treated as evidence.`,
     excerpted &&
       `The files or excerpts of ${excerpted} may not be consecutive, so silence between them is not treated as evidence.`,
-    untimed && `The log of ${untimed} has no timestamps.`,
+    untimed && `The log of ${untimed} lacks full timestamps. Raft Lab needs a date and a time on each line.`,
     streams.some(({ firstTime }) => firstTime?.hasYear === false) &&
       'Some timestamps have no year or time zone. They were read as UTC in the latest possible year.',
     isCoarse && 'Some timestamps have only whole seconds, so times can be off by up to one second.',

@@ -4,6 +4,7 @@ import { greatest, least } from '../lists';
 import type { Cluster } from './episode';
 import { factIn, is, isTimeout, leaderIn, sinceLastStart } from './events';
 import { isCompleteSince, type LogEvent, type Member } from './member';
+import { leaseIn } from './timing';
 
 /** Longest plausible election wait. Timeouts further apart belong to different incidents. */
 const LONGEST_WAIT_MS = 60_000;
@@ -14,29 +15,37 @@ const LINE_DELAY_MS = 50;
 /** Number of lease periods for which hashicorp/raft warns of a silent follower before it switches to debug level. */
 const WARNED_LEASES = 3;
 
-type Bounds = Pick<Findings['settings'], 'shortestWaitMs' | 'timeoutAtLeastMs' | 'timeoutAtMostMs'>;
+type Bounds = Pick<
+  Findings['settings'],
+  'leaseMs' | 'shortestWaitMs' | 'timeoutAtLeastMs' | 'timeoutAtMostMs'
+>;
 
 /** Infers bounds on the election timeout from each member's latest process. Empty if the logs state the timeout. */
 export function timeoutBoundsIn({ traits, members, timing }: Cluster): Bounds {
   if (timing.waitsAt(Infinity) !== null) return {};
   const processes = members.map(({ log }) => sinceLastStart(log?.events ?? []));
+  // Without a multiplier, the timeout may be any length from that of the lease.
+  const timeoutPerLease = traits.hasMultiplier ? TIMEOUT_MS / LEASE_MS : 1;
+  const leaseMs = traits.hasMultiplier ? undefined : leaseIn(members);
   const silences = processes
     .flat()
     .flatMap(({ sign, line }) =>
       sign.type === 'peerLost' && sign.forMs !== undefined
-        ? { ms: (sign.forMs * TIMEOUT_MS) / LEASE_MS, isWarning: /\bwarn/i.test(line.text) }
+        ? { ms: sign.forMs * timeoutPerLease, isWarning: /\bwarn/i.test(line.text) }
         : [],
     );
   const waits = processes.flatMap(waitsOf);
   // A stall can only lengthen a wait, so the shortest wait is the best estimate.
   const shortestWaitMs = least(waits.flatMap(({ ms, isWhole }) => (isWhole ? ms : [])));
-  const floorMs = traits.hasLease ? TIMEOUT_MS : LEAST_WAIT_MS;
+  const floorMs = traits.hasMultiplier ? TIMEOUT_MS : LEAST_WAIT_MS;
+  const ceilingsMs = traits.hasMultiplier ? silences.map(({ ms }) => ms) : [];
   const timeoutAtMostMs = least(
-    [...silences.map(({ ms }) => ms), ...waits.map(({ atMostMs }) => atMostMs)].filter((ms) => ms >= floorMs),
+    [...ceilingsMs, ...waits.map(({ atMostMs }) => atMostMs)].filter((ms) => ms >= floorMs),
   );
   const warnedMs = silences.flatMap(({ ms, isWarning }) => (isWarning ? ms : []));
-  const timeoutAtLeastMs = greatest(warnedMs) / WARNED_LEASES;
+  const timeoutAtLeastMs = Math.max(leaseMs ?? 0, greatest(warnedMs) / WARNED_LEASES);
   return {
+    ...(leaseMs !== undefined && { leaseMs }),
     ...(shortestWaitMs <= LONGEST_WAIT_MS && { shortestWaitMs }),
     ...(timeoutAtLeastMs > 0 && { timeoutAtLeastMs: Math.ceil(timeoutAtLeastMs) }),
     ...(timeoutAtMostMs <= LONGEST_WAIT_MS && { timeoutAtMostMs: Math.floor(timeoutAtMostMs) }),

@@ -37,8 +37,8 @@ export class TimingHistory {
   constructor(system: LoggedSystem, members: readonly Member[]) {
     this.#system = system;
     const stated = members.flatMap(({ log }) => (log?.events ?? []).flatMap(statedIn));
-    const hasMultiplier = stated.some(([, { multiplier }]) => multiplier !== undefined);
-    const all = [...stated, ...(hasMultiplier ? [] : multiplierIn(members))];
+    const isStated = stated.some(([, { multiplier }]) => multiplier !== undefined);
+    const all = [...stated, ...(isStated || !TRAITS[system].hasMultiplier ? [] : multiplierIn(members))];
     let timing: LoggedTiming = {};
     for (const [event, next] of all.sort(([a], [b]) => a.atMs - b.atMs)) {
       const changed = KEYS.filter((key) => next[key] !== undefined && next[key] !== timing[key]);
@@ -121,6 +121,12 @@ function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): 
     // A log that includes counted votes is assumed to include every line of a campaign.
     events.slice(Math.max(0, place - 8), place + 8).some((one) => factIn(one, 'voteCounted'));
   return isDirect && sign.type === 'fact' ? [[event, { preVote: false }]] : [];
+}
+
+/** Returns the latest leader lease that the logs show, if any. */
+export function leaseIn(members: readonly Member[]): number | undefined {
+  const multiplier = multiplierIn(members).at(-1)?.[1].multiplier;
+  return multiplier === undefined ? undefined : multiplier * LEASE_MS;
 }
 
 /** Infers hashicorp/raft's timing multiplier from reports of silent followers, which a leader logs once per lease. */

@@ -7,7 +7,7 @@ import type { LogEvent } from './member';
 import { handedOverUnseen, plannedStop } from './stopVerdicts';
 import { ANY_CAUSE, ANY_FAULT, FOLLOWERS_ONLY, unknown, type Verdict } from './verdict';
 
-const WITH_TIMES = 'Logs with timestamps would settle this.';
+const WITH_TIMES = 'Logs with timestamps that include the date would settle this.';
 
 /**
  * Determines an election's cause from logs without timestamps. Only the order within one log is known, so a cause must
@@ -31,7 +31,7 @@ export function untimedVerdict(episode: Episode): Verdict {
 
 function byExit(exit: LogEvent | undefined): Verdict {
   const leader = `The leader ${exit?.member.name ?? ''}`;
-  const order = 'Without timestamps, the logs do not show whether it hung before that.';
+  const order = 'Without full timestamps, the logs do not show whether it hung before that.';
   const type = exit?.sign.type;
   if (type === 'stopping')
     return unknown(['shutdown', 'leader-stall'], `${leader} was told to stop. ${order}`, WITH_TIMES, [exit]);
@@ -39,7 +39,7 @@ function byExit(exit: LogEvent | undefined): Verdict {
     return unknown(['crash', 'leader-stall'], `${leader} died. ${order}`, WITH_TIMES, [exit]);
   if (type === 'quorumLost')
     return unknown(ANY_FAULT, `${leader} lost its majority.${FOLLOWERS_ONLY}`, WITH_TIMES, [exit]);
-  const explanation = 'These lines have no timestamps, so the causes cannot be determined.';
+  const explanation = 'These lines lack full timestamps, so the causes cannot be determined.';
   return unknown(ANY_CAUSE, explanation, WITH_TIMES, []);
 }
 

@@ -96,7 +96,8 @@ export const etcd: Dialect = {
   system: 'etcd',
   headers: [
     String.raw`\{"level": ?"\w+",(?: ?"ts": ?[^,]+,)?(?: ?"(?:logger|caller)": ?"[^"]*",)* ?"msg": ?"`,
-    String.raw`${DATE_TIME}\.\d+ [IWECND] \| (?:[\w/]+: )?`,
+    // With --debug, capnslog adds the caller.
+    String.raw`${DATE_TIME}\.\d+ (?:\[[\w.]+:\d+\] )?[IWECNDT] \| (?:[\w/]+: )?`,
     String.raw`raft${DATE_TIME} [A-Z]+: `,
     // Header of etcd before 2.2, which has no log level.
     String.raw`${DATE_TIME} (?:rafthttp|etcdserver): `,

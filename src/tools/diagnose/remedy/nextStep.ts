@@ -1,4 +1,4 @@
-import { count, duration, inSeries } from '../../../shared/basics/format';
+import { count, duration, inSeries, plural } from '../../../shared/basics/format';
 import type {
   CurrentSetting,
   RatedSetting,
@@ -6,7 +6,13 @@ import type {
   SettingChange,
 } from '../../../shared/diagnosis/diagnosis';
 import type { Cause, Election, Findings } from '../../../shared/diagnosis/findings';
-import { incidentsOf, isHandover, lacksMajority, lastingComplaint } from '../../../shared/diagnosis/words';
+import {
+  incidentsOf,
+  isHandover,
+  lacksMajority,
+  lastingComplaint,
+  lengthsInWords,
+} from '../../../shared/diagnosis/words';
 import { SYSTEMS } from '../../../shared/systems';
 import { addsPreVote, valuesInWords } from '../../../shared/systems/system';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
@@ -15,7 +21,7 @@ import { ANY_FAULT } from '../diagnosis/verdict';
 import { offersPreVote, TRAITS } from '../systemTraits';
 import { distinctSorted } from '../lists';
 import type { Situation } from './askAdvisor';
-import { ofKind, type StallElection } from './stallElections';
+import { ofKind, stallsBeyond, type StallElection } from './stallElections';
 
 const UNAVOIDABLE: readonly Cause[] = ['crash', 'shutdown', 'transfer'];
 
@@ -43,7 +49,7 @@ export function nextStep(
   if (unresolved?.outageMs !== undefined) return lossStep(findings, unresolved);
   if (isBroken && lasting.remedy !== null && !change?.prevented.length && !unresolved?.account)
     return lasting.remedy;
-  if (change !== null) return changeStep(situation, current, change, actions);
+  if (change !== null) return changeStep(situation, current, change, actions) + uncovered(findings, change);
   const forStalls = stallStep(situation);
   if (forStalls !== null) return forStalls;
   if (unresolved === null) return electionStep(findings, actions);
@@ -69,6 +75,13 @@ export function stepForOne(findings: Findings): string {
   return `A single server cannot lose an election, so its timeouts do not matter. ${faultStep(findings) ?? ''}`.trim();
 }
 
+function uncovered(findings: Findings, change: SettingChange): string {
+  const lengthsMs = stallsBeyond(findings, change);
+  if (lengthsMs.length === 0) return '';
+  const verb = lengthsMs.length === 1 ? 'that stall needs' : 'those stalls need';
+  return ` The advised timeouts do not outlast ${plural(lengthsMs.length, 'stall')} of ${lengthsInWords(lengthsMs)} in the logs, so ${verb} a fix first.`;
+}
+
 function changeStep(
   { findings, stalls }: Situation,
   current: CurrentSetting,
@@ -86,7 +99,7 @@ function changeStep(
     const gain =
       prevented > 0
         ? `with them, ${shareOf(prevented, total)} would not have happened`
-        : 'they outlast such a stall';
+        : `they outlast a stall of ${duration(change.survivesPauseMs, 'rough')}`;
     const preVote = addsPreVote(change.setting, current.setting) ? ' and PreVote' : '';
     return `${step} Change to the advised timeouts${preVote} only if stalls recur: ${gain}${cost.replace(';', ', but')}.`;
   }

@@ -22,7 +22,7 @@ import { currentConfiguration, unusedFile } from './currentConfiguration';
 import { measuredFiles } from './measuredFiles';
 import { nextStep, stepForOne } from './nextStep';
 import { adviceNotes, stallNotes } from './remedyWords';
-import { ofKind, pauseToSurviveMs, stallElections } from './stallElections';
+import { ofKind, pauseToSurviveMs, stallElections, stallsBeyond } from './stallElections';
 
 const MIN_NODES = 3;
 const MOST_REPLAYED_STALLS = 20;
@@ -89,7 +89,7 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
       configuration.assumption ?? (assumesDefaults && defaults),
       change !== null && !isSizeKnown && `The advice assumes ${plural(nodes, 'voting member')}.`,
       ...stallNotes(situation, change?.prevented ?? []),
-      ...adviceNotes(answer, change !== null),
+      ...adviceNotes(answer, change !== null, change !== null && stallsBeyond(findings, change).length === 0),
     ].filter((note) => note !== false),
     replay: change && replayOf(situation),
   };

@@ -54,7 +54,12 @@ export function stallNotes(
   ].filter((note) => note !== false);
 }
 
-export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isChanged: boolean): string[] {
+/** @param isCovered whether the advised setting outlasts every logged stall */
+export function adviceNotes(
+  { advice, hasMeasurements, overruled }: Answer,
+  isChanged: boolean,
+  isCovered: boolean,
+): string[] {
   const { evidence } = advice.request;
   const notes: string[] = [];
   if (overruled !== null) {
@@ -73,12 +78,12 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
         : `now ${spuriousWithSource(from, observed)}`;
     // Quote the rates only if the current one exceeds the goal; otherwise the logged stalls motivate the change.
     if (from.perDay > advice.request.goal.spuriousPerDay)
-      notes.push(`Elections against a live leader: ${now}. After the change: ${predictedPerDay(to.perDay)}.`);
+      notes.push(
+        `Elections against a live leader: ${now}. After the change: ${predictedPerDay(to.perDay)}${isCovered ? '' : ', once the longest stalls are fixed'}.`,
+      );
     notes.push(...advice.warnings);
   } else if (overruled === null) {
-    notes.push(
-      'These logs give no daily rate. The advice covers the stalls in them, and the next one may be longer.',
-    );
+    notes.push('These logs give no daily rate, and the next stall may be longer.');
   }
   const assumed = [
     ...(sourceOf(evidence, 'latency') === 'assumed' ? [`a round trip of ${ASSUMED_ROUND_TRIP_MS} ms`] : []),

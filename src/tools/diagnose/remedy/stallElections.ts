@@ -1,3 +1,4 @@
+import type { RatedSetting } from '../../../shared/diagnosis/diagnosis';
 import type { Election, Findings, LoggedStall } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs, heartbeatsOnly } from '../../../shared/systems/elections';
@@ -80,6 +81,16 @@ export function stallElections(
 /** The longest pause that the advised setting has to survive; 0 if no lost leader calls for a longer timeout. */
 export function pauseToSurviveMs(stalls: StallElections): number {
   return greatest([...ofKind(stalls, 'timeout').map(({ pauseMs }) => pauseMs ?? 0), ...stalls.otherPausesMs]);
+}
+
+/** Returns the lengths of the logged stalls that would depose a leader with a setting. */
+export function stallsBeyond(
+  { stalls }: Findings,
+  { setting, survivesPauseMs: survivedMs }: RatedSetting,
+): number[] {
+  const blocks = ({ kind }: LoggedStall): boolean =>
+    kind !== 'disk' || setting.elections.diskStallsLeader === true;
+  return stalls.filter((stall) => stall.ms > survivedMs && blocks(stall)).map(({ ms }) => ms);
 }
 
 /** Whether the election happened before the timing settings last changed. */
