@@ -76,6 +76,7 @@ function withDifferences(explained: Explained, finding: Finding): Explained {
   if (mixed === undefined) return explained;
   const { verdict, headline } = explained;
   const { nodes } = finding.judge.request.environment;
+  const may = mixed.isCertain ? '' : 'may ';
   const isChanged = advised !== present && advised.point.feasible;
   const why = [
     ...mixed.words,
@@ -93,12 +94,16 @@ function withDifferences(explained: Explained, finding: Finding): Explained {
     const disk = slowDiskWarning(finding.judge.request) === null ? '' : ', and fix the slow disk';
     return {
       verdict: 'adjust',
-      headline: `The servers’ settings differ: make them equal unless that is intended${disk}`,
+      headline: `The servers’ settings ${may}differ: make them equal unless that is intended${disk}`,
       why,
     };
   }
   if (explained.onlyEqualises === true) return { verdict, headline, why };
-  return { verdict, headline: `${headline}. The servers’ settings also differ`, why };
+  return {
+    verdict,
+    headline: `${headline}. The servers’ settings ${may}also differ`,
+    why,
+  };
 }
 
 function explain(finding: Finding): Explained {

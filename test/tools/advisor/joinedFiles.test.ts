@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SystemId } from '../../../src/shared/systems';
 import { clusterSizeIn } from '../../../src/tools/advisor/configuration/clusterSize';
+import { timeoutOf } from '../../../src/tools/advisor/candidates';
 import { readConfiguration, type Configuration } from '../../../src/tools/advisor/configuration/readKeys';
 import { timeoutsIn } from './timeoutsIn';
 
@@ -236,6 +237,15 @@ describe('in a paste of several servers,', () => {
     ['a list of members', `members:\n- {ETCD_NAME: a, ${T}: 5000}\n- {ETCD_NAME: b}`],
   ])('a value without a clear owner gives the least stable reading: %s', (_kind, text, least = 1000) => {
     expect(timeouts(text)).toEqual({ least });
+  });
+
+  it('values that may belong to several servers are judged as a mix, and those of one server are not', () => {
+    const read = (text: string) => (readConfiguration('consul', text) as Configuration).mixed;
+    const file = (ms: number, mark = '') => `${mark}performance { raft_multiplier = ${ms} }\n`;
+    const several = read(file(1, 'bind_addr = "192.0.2.1"\n') + file(8, 'bind_addr = "192.0.2.2"\n'))!;
+    expect(several.servers.map(({ setting }) => timeoutOf(setting))).toEqual([1000, 8000]);
+    expect(several.words[0]).toContain('may differ');
+    expect(read(`# b.hcl\n${file(8, 'node_name = "a"\n')}# a.hcl\n${file(1)}`)).toBeUndefined();
   });
 
   it('one host’s variables are refused', () => {

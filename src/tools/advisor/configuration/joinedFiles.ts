@@ -28,6 +28,8 @@ interface Paste {
   /** Empty for a paste that describes one server, or does not tell its servers apart. */
   readonly hosts: readonly Host[];
   readonly open?: OpenValues;
+  /** The most servers that the marks in a paste with open values may stand for. */
+  readonly count?: number;
 }
 
 /**
@@ -61,7 +63,8 @@ export function hostsInPaste(id: SystemId, pasted: string, trees: readonly unkno
   if (isScript && !sharesUnitValues(id, listed)) return { hosts: listed };
   // A single parsed file may list its servers' names apart from the values that they share.
   const isOneFile = isParsed && trees.length === 1 && count === whole.count;
-  return { hosts: listed, open: isOneFile ? openInFile(id, text, trees) : openValuesIn(id, text, count) };
+  const open = isOneFile ? openInFile(id, text, trees) : openValuesIn(id, text, count);
+  return { hosts: listed, open, count };
 }
 
 /** Finds the open values in a parsed file, in which only some members of a list may have a value beside their name. */

@@ -3,17 +3,22 @@ import { inSeries } from '../../../shared/basics/format';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import type { Configuration, Problem } from '../../../shared/systems/system';
 import { checkReading, HOST_COST } from './host';
-import { namesOf } from './mixedSettings';
+import { mixedSettings, namesOf, type MixedSettings } from './mixedSettings';
 import type { OpenValues } from './openValues';
 import { unusedTimeouts, type UnusedTimeouts } from './unusedTimeouts';
 
-/** Returns the least stable reading of a text whose values conflict, with a warning, or why no reading is valid. */
+/**
+ * Returns the least stable reading of a text whose values conflict, with a warning, or why no reading is valid.
+ *
+ * @param mayBeSeveral whether the text may describe several servers, so that all values can be in force at once
+ */
 export function leastStable(
   id: SystemId,
   text: string,
   sections: readonly string[],
   open: OpenValues,
-): (Configuration & UnusedTimeouts) | Problem {
+  mayBeSeveral: boolean,
+): (Configuration & UnusedTimeouts & { mixed?: MixedSettings }) | Problem {
   let choices = [new Map<string, number | null>()];
   for (const [key, rivals] of open) {
     const values = [...new Set(rivals.map((rival) => rival?.value ?? null))];
@@ -23,15 +28,14 @@ export function leastStable(
   const all = choices.map((chosen) => SYSTEMS[id].configuration(text, sections, undefined, chosen));
   const least = all.reduce((a, b) => (stabilityOf(b) < stabilityOf(a) ? b : a));
   if ('problem' in least) return least;
-  const others = unusedTimeouts(
-    text,
-    sections,
-    all.filter((read) => 'setting' in read),
-  );
+  const valid = all.filter((read) => 'setting' in read);
+  const others = unusedTimeouts(text, sections, valid);
+  const servers = valid.map(({ setting }, at) => ({ setting, name: `example server ${at + 1}` }));
+  const mixed = mayBeSeveral ? mixedSettings(servers, false) : undefined;
   const unused = [conflictInWords(open, least), others.unused]
     .filter((words) => words !== undefined)
     .join(' ');
-  return { ...least, ...others, isAssumed: false, unused };
+  return { ...least, ...others, isAssumed: false, unused, ...(mixed && { mixed }) };
 }
 
 /** The pause that a leader survives, in ms. PreVote breaks a tie. */

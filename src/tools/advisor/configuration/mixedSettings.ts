@@ -19,6 +19,8 @@ export interface MixedSettings {
    * PreVote if one server lacks it. No single server need have this setting.
    */
   readonly weakest: SystemSetting;
+  /** False if the servers are only an example, for a text that does not show which has which value. */
+  readonly isCertain: boolean;
   /** Sentences that name the servers, and say what their differences do. */
   readonly words: readonly string[];
 }
@@ -33,7 +35,7 @@ export const shortestFirst = (a: Server, b: Server): number =>
   waitMs(a) - waitMs(b) || waitMs(a, 1) - waitMs(b, 1);
 
 /** Returns undefined if the servers elect alike. */
-export function mixedSettings(given: readonly Server[]): MixedSettings | undefined {
+export function mixedSettings(given: readonly Server[], isCertain = true): MixedSettings | undefined {
   const servers = given.toSorted(shortestFirst);
   const [shortest] = servers;
   const rules = servers.map(({ setting }) => setting.elections);
@@ -78,8 +80,11 @@ export function mixedSettings(given: readonly Server[]): MixedSettings | undefin
     servers: given,
     shortest: shortest.setting,
     weakest: { ...shortest.setting, inShort, text, elections },
+    isCertain,
     words: [
-      `The ${servers.length} servers in this configuration differ${listed.length < groups.size ? ', among them' : ''}:`,
+      isCertain
+        ? `The ${servers.length} servers in this configuration differ${listed.length < groups.size ? ', among them' : ''}:`
+        : 'The servers may differ, so they are judged as in this example:',
       ...listed.map(([label, group]) => `On ${namesOf(group)}: ${label}.`),
       `${['Stability is judged by the shortest timeout, which starts the elections', ...worse].join(', and ')}.`,
       ...failoverDelay(shortest, servers),

@@ -50,8 +50,8 @@ function readLoaded(id: SystemId, pasted: string): Configuration | Problem {
   const text = repaired(pasted);
   const trees = treesIn(text);
   const sections = sectionsIn(text, 0, trees);
-  const { hosts, open } = hostsInPaste(id, pasted, trees);
-  if (open !== undefined && open.size > 0) return leastStable(id, text, sections, open);
+  const { hosts, open, count = 1 } = hostsInPaste(id, pasted, trees);
+  if (open !== undefined && open.size > 0) return leastStable(id, text, sections, open, count > 1);
   const servers = readServers(id, text, hosts);
   if ('problem' in servers) return servers;
   const hasOwnGroup = hosts.some(
