@@ -68,8 +68,7 @@ describe.each(Object.entries(TEXTS))('%s:', (_reader, template) => {
           const words = `${option[0]}=${value}`;
           const alone = readConfiguration(id, words) as Configuration;
           const isNamed = read.unused?.includes(words) === true;
-          const conflicts =
-            isNamed && read.unused!.includes(`least stable reading: ${alone.setting.inShort}`);
+          const conflicts = isNamed && read.unused.includes(`least stable reading: ${alone.setting.inShort}`);
           expect(isNamed && !conflicts, `${words} in\n${text}`).toBe(!used.includes(alone.setting.inShort));
         }
       }
