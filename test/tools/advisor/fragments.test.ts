@@ -156,6 +156,14 @@ it.each(Object.keys(CAPTIONS))(
   },
 );
 
+it.each([
+  ['carriage returns', (text: string) => text.replaceAll('\n', '\r')],
+  ['indentation', (text: string) => text.replaceAll(/^/gm, '    ')],
+])('a backup is ignored in a paste with %s', (_, changed) => {
+  const text = pasted({ 'a.hcl': consul('a', tuned(3)), 'a.hcl.bak': tuned(1) });
+  expect(timeouts('consul', changed(text))).toBe(3000);
+});
+
 it('an ignored file does not take the next host’s heading with it', () => {
   const host = (n: number) =>
     `# host ${n}\n${pasted({ 'a.hcl': consul('a', tuned(n)), 'a.hcl.bak': tuned(9) })}`;

@@ -1,5 +1,6 @@
 import type { SystemId } from '../../../shared/systems';
 import { fileHeading, HOST_BOUNDARIES, withCaptions } from './captions';
+import { asTyped, unindented } from './pastedText';
 
 /** This file leaves out the files that Consul, Nomad and Vault do not load: each other's, and all but `.hcl` and `.json`. */
 
@@ -22,7 +23,7 @@ export function unloadedAmong(id: SystemId, names: readonly string[]): string[] 
 }
 
 export function withoutUnloaded(id: SystemId, pasted: string): { text: string; unloaded: readonly string[] } {
-  const lines = withCaptions(pasted).split('\n');
+  const lines = withCaptions(unindented(asTyped(pasted))).split('\n');
   const labels = lines.map((line) => fileHeading(line.trimEnd())?.label);
   const unloaded = new Set(
     unloadedAmong(
