@@ -112,14 +112,14 @@ it('the advisor uses the slowest of fio jobs that differ, and offers the others'
   await chooseEtcd();
   await load('Disk', job(1, 400) + job(2, 29_000));
   expect(open.text()).toContain('Fix the slow disk');
-  await choose('fio job', 'job 1 (wal): median 0.40 ms');
+  await choose('Measurement', 'job 1 (wal): median 0.40 ms');
   await answered();
   expect(open.text()).toMatch(/etcd: Keep the defaults.*measured disk/);
-  await choose('fio job', 'job 2');
+  await choose('Measurement', 'job 2');
   await answered();
   expect(open.text()).toContain('Fix the slow disk');
   await click(open.button('Remove the disk file'));
-  expect(open.text()).not.toContain('fio job');
+  expect(open.text()).not.toContain('job 1 (wal)');
 });
 
 it('the advisor names the field that takes an episode of slow pings, and remembers the episode', async () => {

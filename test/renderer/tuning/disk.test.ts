@@ -110,7 +110,7 @@ describe('the field Disk write', () => {
     await pass(300);
     const first = running().persist;
     expect([note(), first.kind]).toEqual(['Disk writefrom a file', 'histogram']);
-    await click(button('Choose job'));
+    await click(button('Choose another'));
     await click([...document.querySelectorAll('.hosts button')].at(-1)!);
     await pass(300);
     expect(running().persist).not.toEqual(first);
