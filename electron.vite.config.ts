@@ -4,7 +4,8 @@ import { defineConfig } from 'electron-vite';
 import { build, type Plugin } from 'vite';
 import { builtFrom } from './scripts/lib/commit.mjs';
 
-const NODE_TARGET = 'node20';
+/** The Node inside Electron 41, the oldest Electron that is tested. */
+const NODE_TARGET = 'node24';
 
 /** Set by `scripts/lib/plainPath.mjs`, whose links Vite must not follow. */
 const resolve = { preserveSymlinks: process.env['RAFT_LAB_KEEP_LINKS'] === '1' };
@@ -70,8 +71,7 @@ function reloadForScripts(): Plugin {
 
 /**
  * Three entries for the main side, besides the nodes: the Electron app, the terminal (with the browser host) and the
- * thread that simulates. All are bundled whole. The targets are what may run them beside Electron: Node 20, and the
- * browsers of the browser host.
+ * thread that simulates. All are bundled whole. The renderer's target is for the browsers of the browser host.
  */
 export default defineConfig({
   main: {
@@ -114,6 +114,10 @@ export default defineConfig({
       // Nothing is put into data: addresses, which the page's policy forbids.
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 2000,
+      // Reka UI imports tooltips and popovers at their first use, which would fail in a browser whose lab has ended.
+      rolldownOptions: {
+        output: { codeSplitting: { groups: [{ name: 'reka', test: /[\\/]reka-ui[\\/]/ }] } },
+      },
     },
   },
 });

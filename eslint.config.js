@@ -187,6 +187,7 @@ const annotationRules = [
 /** Rules of the strict preset that Oxlint does not implement, and that could therefore check only Vue components. */
 const NOT_IN_OXLINT = [
   '@typescript-eslint/no-unnecessary-type-annotations',
+  '@typescript-eslint/no-unsafe-in',
   '@typescript-eslint/no-unsafe-never',
   '@typescript-eslint/no-unused-destructure-type-properties',
   '@typescript-eslint/restrict-comparison-operands',

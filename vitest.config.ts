@@ -51,7 +51,7 @@ export default defineConfig({
   test: {
     // Vitest would leave one processor to itself: half of a small machine.
     maxWorkers: availableParallelism(),
-    ...(modules !== undefined && { experimental: { fsModuleCache: true, fsModuleCachePath: modules } }),
+    ...(modules !== undefined && { fsModuleCache: true, fsModuleCachePath: modules }),
     tags: [
       { name: 'slow', description: 'Left out of `npm test`.' },
       { name: 'essential', description: 'Part of `npm test`, although it starts nodes or a browser.' },

@@ -12,7 +12,7 @@ await main(async () => {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    build: { ssr: 'bench/index.ts', outDir, target: 'node20', emptyOutDir: true },
+    build: { ssr: 'bench/index.ts', outDir, target: 'node26', emptyOutDir: true },
   });
   await import(new URL('../out/bench/index.js', import.meta.url).href);
 });

@@ -13,7 +13,7 @@ await main(async () => {
     build: {
       ssr: 'test/torture/index.ts',
       outDir: join(ROOT, 'out/torture'),
-      target: 'node20',
+      target: 'node26',
       emptyOutDir: true,
     },
   });

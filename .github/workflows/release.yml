@@ -13,7 +13,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm run release
       - uses: actions/upload-artifact@v7
         with: { name: package, path: dist/release, if-no-files-found: error }
@@ -26,7 +26,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       # Each system gets only its own secrets. Without them its installer is not signed.
       - if: runner.os == 'Linux'
         run: npm run package

@@ -14,10 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { os: ubuntu-24.04, node: 20 }
-          - { os: macos-latest, node: 24 }
-          - { os: windows-latest, node: 24 }
+        os: [ubuntu-24.04, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     defaults:
@@ -25,7 +22,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: '${{ matrix.node }}' }
+        with: { node-version: 26 }
       - name: Start a display, and allow Electron's sandbox (Linux)
         if: runner.os == 'Linux'
         run: |
@@ -51,16 +48,12 @@ jobs:
         uses: actions/upload-artifact@v7
         with: { name: 'desktop-${{ matrix.os }}', path: test-artifacts }
   test:
-    name: ${{ matrix.os }}, Node ${{ matrix.node }}
+    name: ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
-        include:
-          # Pinned, because the image decides the versions of etcd, NATS and OVSDB.
-          - { os: ubuntu-24.04, node: 20 }
-          - { os: ubuntu-24.04, node: 24 }
-          - { os: macos-latest, node: 24 }
-          - { os: windows-latest, node: 24 }
+        # Ubuntu is pinned, because the image decides the versions of etcd, NATS and OVSDB.
+        os: [ubuntu-24.04, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     defaults:
@@ -68,7 +61,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: '${{ matrix.node }}' }
+        with: { node-version: 26 }
       - name: Install servers and shells (Linux)
         if: runner.os == 'Linux'
         run: |

@@ -16,8 +16,6 @@ const INSTALL = [
   '--include=optional',
   '--no-audit',
   '--no-fund',
-  // Electron's package asks for Node 22, but its installer also works on Node 20.
-  '--no-engine-strict',
   // npm's own limits would delay the browser by minutes on a machine without a network.
   '--fetch-retries=0',
   '--fetch-timeout=60000',

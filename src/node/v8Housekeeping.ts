@@ -30,16 +30,13 @@ export function shortenCollections(): void {
   setFlagsFromString('--no-parallel-scavenge');
 }
 
-const MAGLEV_FROM_V8 = 13;
-
 /** Switches V8 to throughput: enables the JIT compilers and collects garbage less often. */
 function allowCompiling(): void {
   setFlagsFromString('--semi-space-growth-factor=2');
   // Limit heap growth: compacted entries are old-generation garbage, which would grow it to four times its live size.
   setFlagsFromString('--heap-growing-percent=100');
   setFlagsFromString('--sparkplug');
-  // Older versions of Node disable the middle tier by default.
-  if (Number.parseInt(process.versions.v8) >= MAGLEV_FROM_V8) setFlagsFromString('--maglev');
+  setFlagsFromString('--maglev');
   setFlagsFromString('--opt');
 }
 

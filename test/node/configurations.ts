@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Configuration } from '../../src/node/raft/types';
 
 /** Any configuration of servers 1 to 25. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Driver, type DrivenCore } from '../../src/node/driver';
 import { KeyValueStore } from '../../src/node/kv/store';
@@ -64,8 +64,8 @@ class ScriptedCore {
 
 it.each(['when the disk gets to it', 'at once'])(
   'no message overtakes a persist that it depends on, and all keep their order: durable %s',
-  (pace) => {
-    fc.assert(
+  async (pace) => {
+    await fc.assert(
       fc.property(acts, (all) => {
         const script = new ScriptedCore();
         const left: number[] = [];

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TimerHeap, type Due } from '../../src/node/timerHeap';
 
-it('the timer heap yields the earliest deadline first, and breaks ties by insertion order', () => {
+it('the timer heap yields the earliest deadline first, and breaks ties by insertion order', async () => {
   const operation = fc.record({ item: fc.nat(15), dueMs: fc.option(fc.nat(20)) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 120 }), (operations) => {
       const heap = new TimerHeap<Due>();
       const items: Due[] = Array.from({ length: 16 }, () => ({ dueMs: 0, heapIndex: -1, order: 0 }));

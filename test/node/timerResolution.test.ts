@@ -63,7 +63,7 @@ describe('a fine timeout', () => {
     vi.restoreAllMocks();
   });
 
-  it('gives Node no negative delay, of which Node 24 warns', () => {
+  it('gives Node no negative delay, of which it warns', () => {
     setTimerResolution({ tickMs: 0, canNap: true });
     const set = vi.spyOn(globalThis, 'setTimeout');
     setFineTimeout(() => undefined, -3)();

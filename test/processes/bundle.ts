@@ -18,7 +18,7 @@ export async function bundle(entry: string, outDir: string): Promise<string> {
       ssr: entry,
       outDir,
       emptyOutDir: false,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { output: { entryFileNames: 'main.mjs' } },
     },
   });

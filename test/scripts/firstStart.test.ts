@@ -16,16 +16,13 @@ const { engines, scripts } = JSON.parse(textOf('package.json'));
 const VERSIONS = Array.from({ length: 20 * 40 }, (_, i) => `${12 + Math.floor(i / 40)}.${i % 40}.0`);
 
 describe('the supported versions of Node', () => {
-  /** Electron's installer, without which the browser opens, and the command line of a formatter that no test calls. */
-  const NOT_NEEDED = /\/(electron|@electron\/get|@electron-internal\/extract-zip|abbrev|nopt)$/;
-
-  it('are those from 20.20 that every locked package allows', () => {
+  it('are those from 26 that every locked package allows', () => {
     const ranges = Object.entries<{ engines?: { node?: string } }>(
       JSON.parse(textOf('package-lock.json')).packages,
     )
-      .filter(([path]) => path !== '' && !NOT_NEEDED.test(path))
+      .filter(([path]) => path !== '')
       .flatMap(([, { engines: own }]) => own?.node ?? []);
-    const needed = [...new Set(['>=20.20', ...ranges])];
+    const needed = [...new Set(['>=26', ...ranges])];
     const allowed = VERSIONS.filter((version) => needed.every((range) => satisfies(version, range)));
     expect(VERSIONS.filter((version) => satisfies(version, engines.node))).toEqual(allowed);
     expect(VERSIONS.filter(isSupported)).toEqual(allowed);
@@ -49,17 +46,17 @@ describe('the supported versions of Node', () => {
   });
 
   it.each(['scripts/run.cjs start', 'scripts/lab.mjs --version'])(
-    'make %s refuse 22.11 at once',
+    'make %s refuse 24.11 at once',
     async (line) => {
       const pretend = join(folderForTest(), 'pretend.cjs');
-      await writeFile(pretend, `Object.defineProperty(process.versions, 'node', { value: '22.11.0' });`);
+      await writeFile(pretend, `Object.defineProperty(process.versions, 'node', { value: '24.11.0' });`);
       const said = spawnSync(process.execPath, ['-r', pretend, ...line.split(' ')], {
         cwd: ROOT,
         encoding: 'utf8',
       });
       expect(said).toMatchObject({ status: 1, stdout: '' });
       expect(said.stderr).toMatch(
-        /^Raft Lab needs Node 20\.20.* This is Node 22\.11\.0\.\n.*https:\/\/nodejs\.org.*\n$/,
+        /^Raft Lab needs Node 26 or later\. This is Node 24\.11\.0\.\n.*https:\/\/nodejs\.org.*\n$/,
       );
     },
   );

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LabError } from '../../src/shared/basics/errors';
 import { durationMs, rangeMs } from '../../src/shared/basics/quantity';
@@ -90,8 +90,8 @@ it.each<[string, (text: string) => unknown, readonly string[], number]>([
   ['delays', parseDistribution, ['15+1%:uniform:1:2', 'histogram:0-2:9/2-4:1', 'empirical:1/2'], 500],
   ['places', parsePlaces, ['a+b+c@a:b=1@b:c=2', 'us-east+london'], 500],
   ['values of an axis', expandValues, ['1,10%..50%/10', '1..64x2'], 500],
-])('%s: any text gives a result or a LabError', (_, parse, texts, numRuns) => {
-  fc.assert(
+])('%s: any text gives a result or a LabError', async (_, parse, texts, numRuns) => {
+  await fc.assert(
     fc.property(damaged(texts), (text) => {
       expect(crashOf(() => parse(text))).toBeNull();
     }),
@@ -99,9 +99,9 @@ it.each<[string, (text: string) => unknown, readonly string[], number]>([
   );
 });
 
-it('a duration is a number or null', () => {
+it('a duration is a number or null', async () => {
   expect(durationMs('1constructor')).toBeNull();
-  fc.assert(
+  await fc.assert(
     fc.property(damaged(['1m30s', '0.15 s']), (text) => {
       expect(durationMs(text)).not.toBeNaN();
     }),

@@ -92,14 +92,12 @@ function remedyFor(cluster: ClusterDescription, failureCases: FailureCases): Min
     );
     return failureCases.areSurvived(rules) && usual.rate(rules).perDay <= DEFAULT_GOAL.spuriousPerDay;
   };
-  return (
-    minimumsFrom(minMs)
-      .filter((ms) => ms >= usualVoteMs(cluster))
-      .map((ms) =>
-        timingsToTry(ms, timeouts).filter((timing) => ms > minMs || timing.heartbeatMs < heartbeatMs),
-      )
-      // The shortest heartbeat is the steadiest, so one calculation rules out a minimum.
-      .find((timings) => holds(timings.at(-1)))
-      ?.find(holds)
-  );
+  return minimumsFrom(minMs)
+    .filter((ms) => ms >= usualVoteMs(cluster))
+    .map((ms) =>
+      timingsToTry(ms, timeouts).filter((timing) => ms > minMs || timing.heartbeatMs < heartbeatMs),
+    )
+    // The shortest heartbeat is the steadiest, so one calculation rules out a minimum.
+    .find((timings) => holds(timings.at(-1)))
+    ?.find(holds);
 }

@@ -71,7 +71,7 @@ export class Relay {
       back.changed();
     };
     const unsubscribe = links.onChange(changed);
-    caller.on('data', (bytes) => {
+    caller.on('data', (bytes: Buffer) => {
       if (from === null) {
         searched = searched.slice(-OVERLAP_BYTES) + bytes.toString('latin1');
         from = callerOf(searched);
@@ -79,7 +79,7 @@ export class Relay {
       }
       there.send(bytes);
     });
-    callee.on('data', (bytes) => {
+    callee.on('data', (bytes: Buffer) => {
       back.send(bytes);
     });
     for (const [socket, pipe] of [

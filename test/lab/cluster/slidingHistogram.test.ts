@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SlidingHistogram } from '../../../src/lab/cluster/slidingHistogram';
 
@@ -7,8 +7,8 @@ describe('a sliding histogram', () => {
     expect(new SlidingHistogram(1000, 10).quantile(0.5, 0)).toBeNull();
   });
 
-  it('gives quantiles within 1% of the exact order statistic', () => {
-    fc.assert(
+  it('gives quantiles within 1% of the exact order statistic', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.double({ min: 0.001, max: 50_000, noNaN: true }), { minLength: 1, maxLength: 200 }),
         fc.constantFrom(0, 0.5, 0.9, 0.99, 1),

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { Budget } from '../../../src/lab/linearizability/budget';
 import { decide, excerptOf } from '../../../src/lab/linearizability/excerpt';
@@ -44,9 +44,9 @@ describe('the verdict on random histories', () => {
     ['of a running cluster', false, null],
     ['in one file', true, null],
     ['in a file per client, with equal timestamps', true, fc.constantFrom(2, 6, 20, 1000)],
-  ])('matches a search of every order: %s', { timeout: 600_000 }, (_, isTrace, stepsPerTick) => {
+  ])('matches a search of every order: %s', { timeout: 600_000 }, async (_, isTrace, stepsPerTick) => {
     const found = { true: 0, false: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(workloads(stepsPerTick), (workload) => {
         const events = [...simulatedClients(workload)];
         const isExplained = someOrderExplains(events);
@@ -61,20 +61,29 @@ describe('the verdict on random histories', () => {
     expect(Math.min(found.true, found.false)).toBeGreaterThan(RUNS / 5);
   });
 
-  it('matches a search of every order beyond the lookahead and the checkpoints', { timeout: 600_000 }, () => {
-    fc.assert(
-      fc.property(workloads(fc.constantFrom(2, 6)), (short) => {
-        const events = [...simulatedClients({ ...short, operations: 120, timeouts: 0.03, staleReads: 0.01 })];
-        const history = clientsChecked(events, { isTrace: true });
-        expect([history.violations.length === 0, history.undecided]).toEqual([someOrderExplains(events), 0]);
-      }),
-      { numRuns: RUNS / 25, seed: 27 },
-    );
-  });
+  it(
+    'matches a search of every order beyond the lookahead and the checkpoints',
+    { timeout: 600_000 },
+    async () => {
+      await fc.assert(
+        fc.property(workloads(fc.constantFrom(2, 6)), (short) => {
+          const events = [
+            ...simulatedClients({ ...short, operations: 120, timeouts: 0.03, staleReads: 0.01 }),
+          ];
+          const history = clientsChecked(events, { isTrace: true });
+          expect([history.violations.length === 0, history.undecided]).toEqual([
+            someOrderExplains(events),
+            0,
+          ]);
+        }),
+        { numRuns: RUNS / 25, seed: 27 },
+      );
+    },
+  );
 
-  it('may be undecided with a small budget, but is never wrong', { timeout: 600_000 }, () => {
+  it('may be undecided with a small budget, but is never wrong', { timeout: 600_000 }, async () => {
     let undecided = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(workloads(fc.constantFrom(2, 20)), (workload) => {
         const events = [...simulatedClients(workload)];
         const history = clientsChecked(events, { isTrace: true, budget: -1000 });
@@ -129,9 +138,9 @@ it(
   },
 );
 
-it('no excerpt of a linearizable history is taken for a violation', { timeout: 600_000 }, () => {
+it('no excerpt of a linearizable history is taken for a violation', { timeout: 600_000 }, async () => {
   const bounds = fc.tuple(fc.nat(20), fc.integer({ min: 1, max: 25 }));
-  fc.assert(
+  await fc.assert(
     fc.property(workloads(fc.constantFrom(2, 6, 20)), bounds, (workload, [from, length]) => {
       const clients = new TracedClients();
       const newCheck = vi.spyOn(clients.findings, 'newCheck');

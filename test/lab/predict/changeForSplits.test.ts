@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mean } from 'simple-statistics';
 import { expect, it } from 'vitest';
 import { predictedCrashes } from '../../../src/lab/predict/predictedCrashes';

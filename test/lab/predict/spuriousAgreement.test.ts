@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
 import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
@@ -73,9 +73,9 @@ function simulate(cluster: ClusterSettings): { elections: number; ledMs: number 
 const undisturbed = (cluster) =>
   describeCluster({ ...cluster, persist: NO_DELAY, stalls: { perDay: 0, duration: NO_DELAY } });
 
-it('calculated and simulated spurious elections agree within a factor of two wherever they can be counted', () => {
+it('calculated and simulated spurious elections agree within a factor of two wherever they can be counted', async () => {
   const countable: ClusterSettings[] = [];
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, (cluster) => {
       const { elections, ledMs } = simulate(cluster);
       if (ledMs <= FEWEST_HEARTBEATS_PER_TERM * cluster.heartbeatMs * elections) return;
@@ -132,9 +132,9 @@ const layouts = fc
     };
   });
 
-it('calculated and simulated spurious elections agree within a factor of three on random layouts of sites', () => {
+it('calculated and simulated spurious elections agree within a factor of three on random layouts of sites', async () => {
   const [countable, quiet]: [ClusterSettings[], ClusterSettings[]] = [[], []];
-  fc.assert(
+  await fc.assert(
     fc.property(layouts, (cluster) => {
       const { elections, ledMs } = simulate(cluster);
       const model = new SpuriousModel(undisturbed(cluster));

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
@@ -72,7 +72,7 @@ describe.each([
     '--pre-vote --no-check-quorum',
     '--no-pre-vote --check-quorum',
     '--pre-vote --check-quorum',
-  ])('%s', (switches) => {
+  ])('%s', async (switches) => {
     let countable = 0;
     const clusters = fc.tuple(timing, latency, ...traits).map((flags) => flags.join(' '));
     const property = fc.property(clusters, (flags) => {
@@ -82,7 +82,7 @@ describe.each([
       expect(ratio).toBeGreaterThan(LOWEST);
       expect(ratio).toBeLessThan(HIGHEST);
     });
-    fc.assert(property, { seed: 1, numRuns: 24, endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 24, endOnFailure: true });
     expect(countable).toBeGreaterThanOrEqual(5);
   });
 });

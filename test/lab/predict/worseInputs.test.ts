@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stabilityRules } from '../../../src/lab/predict/electionRules';
 import { ROUGH } from '../../../src/lab/predict/rangeSample';
@@ -75,7 +75,7 @@ function expectRising(figures, slack) {
 describe.each(INPUTS)('a higher %s', (input) => {
   const seed = INPUTS.indexOf(input);
 
-  it('never gives fewer spurious elections', () => {
+  it('never gives fewer spurious elections', async () => {
     const property = fc.property(clusters, (cluster) => {
       fc.pre(isWorse(input, cluster));
       const rates = ladderOf(cluster, input).map((one) => new SpuriousModel(one).rate(stabilityRules(one)));
@@ -85,10 +85,10 @@ describe.each(INPUTS)('a higher %s', (input) => {
         0.95,
       );
     });
-    fc.assert(property, { seed, numRuns: 40 * RUNS });
+    await fc.assert(property, { seed, numRuns: 40 * RUNS });
   });
 
-  it('never gets a clearly shorter minimum', () => {
+  it('never gets a clearly shorter minimum', async () => {
     const property = fc.property(clusters, (cluster) => {
       fc.pre(isWorse(input, cluster));
       const points = ladderOf(cluster, input).map(
@@ -100,7 +100,7 @@ describe.each(INPUTS)('a higher %s', (input) => {
         0.8,
       );
     });
-    fc.assert(property, { seed, numRuns: RUNS, endOnFailure: true });
+    await fc.assert(property, { seed, numRuns: RUNS, endOnFailure: true });
   });
 });
 

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeTerms, TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
 import { parseTrials, RECORDS_HEADER, asWritten, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
@@ -85,7 +85,7 @@ describe('trials.csv', () => {
     expect(parseTrials(RECORDS_HEADER + row)[0]?.runId).toBe(runId);
   });
 
-  it('writes every field under its own column, as `String` would', () => {
+  it('writes every field under its own column, as `String` would', async () => {
     const anyNumber = fc.oneof(fc.nat(), fc.maxSafeInteger(), microseconds, fc.double());
     const fields = TRIAL_COLUMNS.map(({ field, holds, words, mayBeEmpty }) => {
       const value: fc.Arbitrary<unknown> =
@@ -94,7 +94,7 @@ describe('trials.csv', () => {
           : { number: anyNumber, boolean: fc.boolean(), text: fc.string({ unit: 'grapheme' }) }[holds];
       return [field, mayBeEmpty ? fc.option(value) : value] as const;
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.record(Object.fromEntries(fields)), (given) => {
         const trial = trialWith(given);
         const rounded = asWritten(trial);
@@ -105,8 +105,8 @@ describe('trials.csv', () => {
     );
   });
 
-  it('round-trips through the writer and the parser', () => {
-    fc.assert(
+  it('round-trips through the writer and the parser', async () => {
+    await fc.assert(
       fc.property(fc.array(trials, { maxLength: 5 }), (written) => {
         expect(parseTrials(RECORDS_HEADER + formatTrials(written))).toEqual(written);
       }),

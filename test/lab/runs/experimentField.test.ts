@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { forecastOf } from '../../../src/lab/predict/forecast';
 import { experimentField, experimentInField } from '../../../src/lab/runs/experimentField';
@@ -75,9 +75,9 @@ it('an experiment that no thinning fits into a cell is still one JSON value', ()
   expect(copyOf(across(25, 100)).cluster.places?.sites).toHaveLength(25);
 });
 
-it('any thinned samples or buckets are a valid delay of the same size and range', () => {
+it('any thinned samples or buckets are a valid delay of the same size and range', async () => {
   const sample = fc.oneof(fc.nat(5), fc.double({ min: 0, max: 60_000, noNaN: true }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(sample, { minLength: 40, maxLength: 300, size: 'max' }), (samples) => {
       const sorted = samples.toSorted((a, b) => a - b);
       const restored = restoreSamples(thinSamples(sorted, 16));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CsvBuffer } from '../../../src/lab/runs/csvBuffer';
 import { parseTrials, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
@@ -27,8 +27,8 @@ it('stored rows get the zero in any column', () => {
   );
 });
 
-it('both writers give a number the same form, which has its value and never three decimals', () => {
-  fc.assert(
+it('both writers give a number the same form, which has its value and never three decimals', async () => {
+  await fc.assert(
     fc.property(fc.integer(), (us) => {
       const ms = us / 1000;
       const field = csvRows([[ms]]).trimEnd();

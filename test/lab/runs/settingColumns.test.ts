@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { HeldFiles } from '../../../src/lab/runs/heldFiles';
 import { agreementOnDisk } from '../../../src/lab/predict/runAgreement';
@@ -125,7 +125,7 @@ const experiments = fc
 describe('export and import', () => {
   it('keep every setting, even over two round trips', async () => {
     await fc.assert(
-      fc.asyncProperty(experiments, async (experiment) => {
+      fc.property(experiments, async (experiment) => {
         const once = await imported(await csvOf(experiment));
         const twice = await imported(await exported(once.runId));
         expect(twice.experiment).toEqual(experiment);
@@ -305,7 +305,7 @@ describe('an experiment that is too long for a cell of Excel', () => {
 describe('a file without its first row', () => {
   it('is imported with any settings, and each is either right or unknown', async () => {
     await fc.assert(
-      fc.asyncProperty(experiments, async (experiment) => {
+      fc.property(experiments, async (experiment) => {
         const info = await imported(withoutFirstRow(await csvOf(experiment)));
         expect(differingSettings([info, { experiment }])).toEqual([]);
       }),

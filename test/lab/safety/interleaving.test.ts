@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { RaftChecker } from '../../../src/lab/safety/raftChecker';
 import { SafetyChecker } from '../../../src/lab/safety/safetyChecker';
@@ -71,9 +71,9 @@ function expectEvidence({ violations }: RaftChecker): void {
 }
 
 describe('random events', () => {
-  it('violate the same properties as a brute-force oracle finds, in any order, as a trace and live', () => {
+  it('violate the same properties as a brute-force oracle finds, in any order, as a trace and live', async () => {
     const found = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(randomTrace(true), order, (events, { seed, burst }) => {
         const expected = violatedByOracle(events);
         const mixed = e.interleaved(events, seededRandom(seed), burst);
@@ -86,9 +86,9 @@ describe('random events', () => {
     expect(found.size).toBe(6);
   });
 
-  it('give the same verdicts in any order, with valid evidence, even if events are omitted', () => {
+  it('give the same verdicts in any order, with valid evidence, even if events are omitted', async () => {
     const omission = fc.subarray([e.withoutTerms, e.withoutStepDowns]);
-    fc.assert(
+    await fc.assert(
       fc.property(randomTrace(false), omission, order, (all, omissions, { seed, burst }) => {
         const events = omissions.reduce((rest, omit) => omit(rest), all);
         const mixed = check(e.interleaved(events, seededRandom(seed), burst), NODES);
@@ -114,9 +114,9 @@ function variantsOf(events: readonly RaftEvent[]): (readonly RaftEvent[])[] {
   return [events, e.withoutTerms(events), bare, e.withoutTerms(bare)];
 }
 
-function expectSameInAnyOrder(events: readonly RaftEvent[], members?: readonly string[]): void {
+async function expectSameInAnyOrder(events: readonly RaftEvent[], members?: readonly string[]) {
   const expected = verdictsOf(check(events, members));
-  fc.assert(
+  await fc.assert(
     fc.property(order, ({ seed, burst }) => {
       const mixed = check(e.interleaved(events, seededRandom(seed), burst), members);
       expect(verdictsOf(mixed)).toEqual(expected);
@@ -127,7 +127,7 @@ function expectSameInAnyOrder(events: readonly RaftEvent[], members?: readonly s
 }
 
 describe('runs of a cluster, in any order', () => {
-  it.each([1, 2, 3, 4])('violate nothing if the cluster is correct (seed %i)', (seed) => {
+  it.each([1, 2, 3, 4])('violate nothing if the cluster is correct (seed %i)', async (seed) => {
     const members = seed % 2 === 0 ? NODES : [...NODES, 'D', 'E'];
     const events = runOf({ nodes: members.length, seed });
     expect(
@@ -135,15 +135,15 @@ describe('runs of a cluster, in any order', () => {
     ).toHaveLength(8);
     for (const variant of variantsOf(events)) {
       expect(violated(check(variant, members))).toEqual([]);
-      expectSameInAnyOrder(variant, members);
+      await expectSameInAnyOrder(variant, members);
     }
   });
 
-  it.each([1, 2])('show that restarted servers lose their logs (seed %i)', (seed) => {
+  it.each([1, 2])('show that restarted servers lose their logs (seed %i)', async (seed) => {
     const events = runOf({ nodes: 3, seed, recovers: (disk) => ({ ...disk, entries: [] }) });
     for (const variant of variantsOf(events)) {
       expect(violated(check(variant))).toContain('leaderCompleteness');
-      expectSameInAnyOrder(variant, NODES);
+      await expectSameInAnyOrder(variant, NODES);
     }
   });
 
@@ -156,7 +156,7 @@ describe('runs of a cluster, in any order', () => {
     expect(installed).toBeGreaterThan(0);
     for (const variant of variantsOf(events)) {
       expect(violated(check(variant))).toEqual([]);
-      expectSameInAnyOrder(variant);
+      await expectSameInAnyOrder(variant);
     }
     const corrupted = events.map((event, i) =>
       i > installed && event.type === 'wrote' && event.node === events[installed]!.node
@@ -164,7 +164,7 @@ describe('runs of a cluster, in any order', () => {
         : event,
     );
     expect(violated(check(corrupted))).toEqual(expect.arrayContaining(['logMatching', 'stateMachineSafety']));
-    expectSameInAnyOrder(corrupted);
+    await expectSameInAnyOrder(corrupted);
   });
 });
 

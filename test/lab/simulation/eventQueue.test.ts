@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from '../../../src/lab/simulation/eventQueue';
 
@@ -9,8 +9,8 @@ function drain<T>(queue: EventQueue<T>): T[] {
 }
 
 describe('EventQueue', () => {
-  it('returns events in time order, and simultaneous events in insertion order', () => {
-    fc.assert(
+  it('returns events in time order, and simultaneous events in insertion order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat({ max: 20 }), { maxLength: 300 }), (times) => {
         const queue = new EventQueue<{ atMs: number; i: number }>();
         const events = times.map((atMs, i) => ({ atMs, i }));
@@ -20,8 +20,8 @@ describe('EventQueue', () => {
     );
   });
 
-  it('stays ordered under interleaved insertions and removals', () => {
-    fc.assert(
+  it('stays ordered under interleaved insertions and removals', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(fc.nat({ max: 50 })), { maxLength: 300 }), (moves) => {
         const queue = new EventQueue<{ atMs: number; i: number }>();
         const model: { atMs: number; i: number }[] = [];

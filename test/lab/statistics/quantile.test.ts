@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   ascending,
@@ -81,8 +81,8 @@ describe('quantileRanks', () => {
 });
 
 describe('SortedSamples', () => {
-  it('keeps all added values in ascending order', () => {
-    fc.assert(
+  it('keeps all added values in ascending order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.double({ noNaN: true }), { maxLength: 5000 }), (values) => {
         const samples = new SortedSamples();
         for (const value of values) samples.add(value);

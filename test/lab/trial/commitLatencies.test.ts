@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CommitLatencies, commitMsCounts } from '../../../src/lab/trial/commitLatencies';
 import { ascending, quantile } from '../../../src/shared/basics/quantile';
@@ -12,10 +12,10 @@ describe('the latencies of many trials', () => {
     expect(commitMsCounts(sorted([]))).toBeNull();
   });
 
-  it('give pooled quantiles accurate to about 1%', () => {
+  it('give pooled quantiles accurate to about 1%', async () => {
     const latency = fc.double({ min: 0, max: 3_600_000, noNaN: true });
     const trials = fc.array(fc.array(latency, { minLength: 1 }), { minLength: 1, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(trials, fc.constantFrom(0, 0.5, 0.99, 1), (latenciesMs, p) => {
         const pooled = new CommitLatencies();
         for (const ofOne of latenciesMs) {

@@ -1,4 +1,4 @@
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { packTrials, TrialPacker, unpackTrials } from '../../../src/lab/trial/packedTrials';
@@ -14,13 +14,13 @@ import {
 } from '../../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 
-type Arbitraries<T> = { [Field in keyof T]: Arbitrary<T[Field]> };
+type Arbitraries<T> = { [Field in keyof T]: fc.Arbitrary<T[Field]> };
 
 /** Objects as literals make them. */
 const PLAIN = { noNullPrototype: true } as const;
 /** Every bit counts: −0 and the infinities, too. */
 const number = fc.double({ noNaN: true });
-const orNull = <T>(value: Arbitrary<T>): Arbitrary<T | null> => fc.option(value, { nil: null });
+const orNull = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value, { nil: null });
 const flag = fc.boolean();
 
 const ofTheRun = {
@@ -93,7 +93,7 @@ const ofATerm: Arbitraries<Omit<TermRecord, 'runId' | 'trial'>> = {
   endedMs: orNull(number),
 };
 
-const run: Arbitrary<FinishedTrial[]> = fc
+const run: fc.Arbitrary<FinishedTrial[]> = fc
   .tuple(
     fc.record(ofTheRun, PLAIN),
     fc.array(fc.record({ trial: fc.record(ofATrial, PLAIN), terms: fc.array(fc.record(ofATerm, PLAIN)) })),
@@ -106,8 +106,8 @@ const run: Arbitrary<FinishedTrial[]> = fc
   );
 
 describe('trials packed for transfer between threads', () => {
-  it('are unpacked bit for bit', () => {
-    fc.assert(
+  it('are unpacked bit for bit', async () => {
+    await fc.assert(
       fc.property(run, (finished) => {
         expect(unpackTrials(structuredClone(packTrials(finished)))).toStrictEqual(finished);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { measureWords, shellLine } from '../../../src/lab/report/measureCommand';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -44,8 +44,8 @@ const experiments = fc
   })
   .map((given) => experimentSchema.parse(given));
 
-it('the command line in a report reproduces the same experiment', () => {
-  fc.assert(
+it('the command line in a report reproduces the same experiment', async () => {
+  await fc.assert(
     fc.property(experiments, (experiment) => {
       const [, ...words] = measureWords(experiment)!;
       expect(experimentIn('', ...words)).toEqual(experiment);

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { importRun } from '../../../src/lab/runs/importRun';
@@ -125,8 +125,8 @@ const words = fc
   );
 
 describe('odd input', () => {
-  it('in flags is accepted, or refused with a message', () => {
-    fc.assert(
+  it('in flags is accepted, or refused with a message', async () => {
+    await fc.assert(
       fc.property(words, odd, (given, values) => {
         doesOrSays(() => experimentIn('', ...given), ['bad-argument', 'bad-file']);
         doesOrSays(() => sweepIn('', ...given, `--vary=latency=${values}`), ['bad-argument', 'bad-file']);
@@ -140,8 +140,8 @@ describe('odd input', () => {
     'name: x\nbase: { engine: simulation }\naxes:\n  - { parameter: latency, values: [1, 5] }\nstop: { trials: 9 }\n',
   );
 
-  it('in an experiment or sweep file is accepted, or refused with its location', () => {
-    fc.assert(
+  it('in an experiment or sweep file is accepted, or refused with its location', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...EXAMPLES),
         fc.array(fc.tuple(fc.nat(), fc.nat(6), odd), { maxLength: 3 }),
@@ -153,9 +153,9 @@ describe('odd input', () => {
     );
   });
 
-  it('in a CSV of delays is accepted, or refused with its line', () => {
+  it('in a CSV of delays is accepted, or refused with its line', async () => {
     const lines = fc.array(fc.oneof(fc.constantFrom('1', '2.5', '3;x'), odd), { maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(lines, fc.constantFrom('\n', '\r\n', '\r'), (cells, lineBreak) => {
         doesOrSays(() => readDelayFile(cells.join(lineBreak), 'latency'), ['bad-file']);
       }),
@@ -172,7 +172,7 @@ describe('odd input', () => {
       const text = RECORDS_HEADER + formatTrials([0, 1, 2].map((trial) => trialRecord(trial)));
       const change = fc.tuple(fc.nat(), fc.nat(6), odd);
       await fc.assert(
-        fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {
+        fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {
           const runs = async () => (await readdir(folder)).filter((name) => !name.startsWith('.'));
           const before = await runs();
           try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeCommand, encodeCommand, type Command } from '../../../src/node/kv/command';
 import { decodeResult, encodeResult, type Result } from '../../../src/node/kv/result';
@@ -14,17 +14,17 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
 );
 
 describe('a command’s bytes', () => {
-  it('round-trip through encoding and decoding', () => {
-    fc.assert(
+  it('round-trip through encoding and decoding', async () => {
+    await fc.assert(
       fc.property(commands, (command) => {
         expect(decodeCommand(encodeCommand(command))).toEqual(command);
       }),
     );
   });
 
-  it('decode from one form only, and never throw', () => {
+  it('decode from one form only, and never throw', async () => {
     const mutation = fc.tuple(fc.nat(60), fc.nat(255));
-    fc.assert(
+    await fc.assert(
       fc.property(
         commands,
         fc.array(mutation, { minLength: 1, maxLength: 3 }),
@@ -157,8 +157,8 @@ describe('the key–value store', () => {
     expect(bob.get('a')).toEqual({ status: 'value', value: 'new' });
   });
 
-  it('gives the same results for the same commands on every server', () => {
-    fc.assert(
+  it('gives the same results for the same commands on every server', async () => {
+    await fc.assert(
       fc.property(fc.array(commands, { maxLength: 50 }), (all) => {
         const [one, two] = [new KeyValueStore(), new KeyValueStore()];
         const bytes = all.map(encodeCommand);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ChaosCluster } from './chaosCluster';
 
@@ -105,12 +105,12 @@ function perform(cluster: ChaosCluster, step: Step): void {
 }
 
 describe('Figure 3, under random schedules of delivery, loss, duplication, reordering, crash and partition', () => {
-  it('the five properties hold at every step, and the cluster converges when the faults end', () => {
+  it('the five properties hold at every step, and the cluster converges when the faults end', async () => {
     let committed = 0;
     let installed = 0;
     let reads = 0;
     let changes = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, schedule, (options, steps) => {
         const cluster = new ChaosCluster(options);
         for (const step of steps) perform(cluster, step);
@@ -130,8 +130,8 @@ describe('Figure 3, under random schedules of delivery, loss, duplication, reord
     expect(changes).toBeGreaterThan(500);
   });
 
-  it('the same seed and schedule give the same cluster, byte for byte', () => {
-    fc.assert(
+  it('the same seed and schedule give the same cluster, byte for byte', async () => {
+    await fc.assert(
       fc.property(scenario, schedule, (options, steps) => {
         const [one, two] = [new ChaosCluster(options), new ChaosCluster(options)];
         for (const step of steps) {

@@ -1,6 +1,6 @@
 import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { LabError } from '../../../src/shared/basics/errors';
 import type { Entry, Persist } from '../../../src/node/raft/types';
@@ -68,8 +68,8 @@ function refusalOf(bytes: Buffer): LabError {
 }
 
 describe('an intact log', () => {
-  it('restores what was persisted', () => {
-    fc.assert(
+  it('restores what was persisted', async () => {
+    await fc.assert(
       fc.property(persistSequences, (persists) => {
         const bytes = file(persists);
         expect(recoverFrom(bytes)).toEqual({
@@ -238,7 +238,7 @@ describe('a damaged log', () => {
     expect(refusalOf(file([gap])).message).toMatch(/does not follow/);
   });
 
-  it('is recovered to a state that was once durable or refused, whatever bytes are overwritten', () => {
+  it('is recovered to a state that was once durable or refused, whatever bytes are overwritten', async () => {
     const sound = file(DOZEN);
     const once = DOZEN.map((_, i) => JSON.stringify(loggedAfter(DOZEN.slice(0, i)))).concat(
       JSON.stringify(loggedAfter(DOZEN)),
@@ -247,7 +247,7 @@ describe('a damaged log', () => {
       at: fc.nat(sound.length - 1),
       bytes: fc.uint8Array({ minLength: 1, maxLength: 30 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(overwrite, ({ at, bytes }) => {
         const damaged = Buffer.from(sound);
         damaged.set(bytes.subarray(0, sound.length - at), at);

@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LabError } from '../../../src/shared/basics/errors';
 import type { Persist } from '../../../src/node/raft/types';
@@ -81,7 +81,7 @@ describe('a write-ahead log', () => {
 
   it('continues where it left off after each restart', async () => {
     await fc.assert(
-      fc.asyncProperty(persistSequences, fc.nat(12), async (persists, cut) => {
+      fc.property(persistSequences, fc.nat(12), async (persists, cut) => {
         path = join(mkdtempSync(join(folder, 'run-')), 'node.wal');
         await appendAll(persists.slice(0, cut));
         await appendAll(persists.slice(cut));

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from '../../../src/node/raft/log';
 import type { AppendEntries } from '../../../src/node/raft/types';
@@ -39,8 +39,8 @@ function signed(bytes: Buffer): Buffer {
 const untagged = (bytes: Buffer) => bytes.subarray(0, -TAG_BYTES);
 
 describe('a datagram', () => {
-  it('round-trips every message', () => {
-    fc.assert(
+  it('round-trips every message', async () => {
+    await fc.assert(
       fc.property(envelopes, fc.nat(), (envelope, dueUs) => {
         const { from, to } = envelope.message;
         const bytes = codecOf(from).encode(envelope, dueUs);
@@ -176,17 +176,17 @@ describe('a datagram is dropped', () => {
 });
 
 describe('decoding', () => {
-  it('never throws, whatever the bytes', () => {
-    fc.assert(
+  it('never throws, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expect(decode(Buffer.from(bytes))).toBeTypeOf('string');
       }),
     );
   });
 
-  it('accepts only one form of each message: what it accepts encodes to the same bytes', () => {
+  it('accepts only one form of each message: what it accepts encodes to the same bytes', async () => {
     const mutation = fc.record({ at: fc.nat(400), value: fc.nat(255), length: fc.option(fc.nat(400)) });
-    fc.assert(
+    await fc.assert(
       fc.property(envelopes, fc.array(mutation, { minLength: 1, maxLength: 4 }), (envelope, mutations) => {
         const { from, to } = envelope.message;
         let body = untagged(codecOf(from).encode(envelope));

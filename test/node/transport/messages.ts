@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { configurations } from '../configurations';
 import type { Entry, Message } from '../../../src/node/raft/types';
 import type { Envelope } from '../../../src/node/transport/wireFormat';

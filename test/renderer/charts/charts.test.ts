@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { minMaxBuckets } from '../../../src/renderer/widgets/history/bucket';
 import { lagOf } from '../../../src/renderer/widgets/history/commitLines';
@@ -99,8 +99,8 @@ describe('thinning a series for drawing', () => {
     expect(minMaxBuckets(series([[10, 3]]), 50, 100, 4)).toEqual([{ x: -0.05, y: 3 }]);
   });
 
-  it('never loses an extreme and never gives more than two points a slice and one at the edge', () => {
-    fc.assert(
+  it('never loses an extreme and never gives more than two points a slice and one at the edge', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(20), fc.integer({ min: -99, max: 99 })), { minLength: 1 }),
         (gaps) => {

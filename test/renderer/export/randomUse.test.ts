@@ -1,6 +1,6 @@
 // @module-tag slow
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { perform } from '../../../src/renderer/actions/action';
 import { undoActions } from '../../../src/renderer/actions/undoActions';
@@ -271,7 +271,7 @@ async function walk(replies: fc.Scheduler, steps, sabotage = () => undefined): P
 }
 
 const ofWalks = (check) =>
-  fc.asyncProperty(fc.scheduler(), fc.commands(STEPS, { maxCommands: 50, size: 'max' }), check);
+  fc.property(fc.scheduler(), fc.commands(STEPS, { maxCommands: 50, size: 'max' }), check);
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -299,6 +299,7 @@ it('the walks catch an export that reads the table after its wait', async () => 
   const property = ofWalks(async (replies, steps) => {
     await walk(replies, steps, readLate);
   });
-  const { errorInstance } = await fc.check(property, { seed: 1, numRuns: WALKS, endOnFailure: true });
-  expect(String(errorInstance)).toContain('the rows of the file');
+  await expect(fc.assert(property, { seed: 1, numRuns: WALKS, endOnFailure: true })).rejects.toMatchObject({
+    cause: { message: expect.stringContaining('the rows of the file') },
+  });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { historyChart } from '../../../src/renderer/widgets/history/historyChart';
 import { historySvg } from '../../../src/renderer/widgets/history/historySvg';
@@ -31,12 +31,12 @@ describe('labels in a row', () => {
     expect(placed.map(({ text }) => text)).toEqual(['crash A', 'crash A', outage(0).texts[0]]);
   });
 
-  it('never overlap, leave the row or stray from what they name', () => {
+  it('never overlap, leave the row or stray from what they name', async () => {
     const wish = fc.record({
       x: fc.integer({ min: 0, max: 400 }),
       texts: fc.array(fc.string({ minLength: 1, maxLength: 30 }), { minLength: 1, maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(wish, { maxLength: 30 }), (wishes) => {
         const taken = { left: 150, right: 190 };
         const placed = placeLabels(wishes, row, [taken]);

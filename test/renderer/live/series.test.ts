@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Series } from '../../../src/renderer/state/cluster/series';
 
@@ -49,8 +49,8 @@ describe('a series of samples', () => {
     expect([series.length, series.lastValue]).toEqual([0, null]);
   });
 
-  it('gives the same result by binary search as by a linear scan', () => {
-    fc.assert(
+  it('gives the same result by binary search as by a linear scan', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(50), { minLength: 1 }), fc.nat(60), (gaps, wanted) => {
         const series = new Series(20);
         let t = 0;

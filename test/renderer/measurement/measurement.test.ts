@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MeasurementProgress } from '../../../src/shared/contract/measurement';
 import { ecdf, histogram, niceStep } from '../../../src/shared/basics/histogram';
@@ -94,8 +94,8 @@ describe('a histogram', () => {
     expect(histogram([170], 10)?.counts).toEqual([1]);
   });
 
-  it('counts every value once, within the maximum number of bins', () => {
-    fc.assert(
+  it('counts every value once, within the maximum number of bins', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.double({ min: 0, max: 60_000, noNaN: true }), { minLength: 1 }),
         fc.integer({ min: 2, max: 40 }),

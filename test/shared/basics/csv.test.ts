@@ -1,10 +1,10 @@
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { csvRows, textOfCsv } from '../../../src/shared/basics/csv';
 
 describe('CSV', () => {
-  it('round-trips through another RFC 4180 parser, except for apostrophes that escape formulas', () => {
+  it('round-trips through another RFC 4180 parser, except for apostrophes that escape formulas', async () => {
     const field = fc.oneof(
       fc.string(),
       fc.constantFrom('=1+1', '-5', '＝x', 'a "b"', 'two\r\nlines', 'a,b', ' '),
@@ -14,7 +14,7 @@ describe('CSV', () => {
       .chain((width) =>
         fc.array(fc.array(field, { minLength: width, maxLength: width }), { minLength: 1, maxLength: 4 }),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(table, (rows) => {
         // What begins with an apostrophe and a formula would come back without the apostrophe.
         fc.pre(rows.flat().every((text) => textOfCsv(text) === text));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   DISTRIBUTION_HELP,
@@ -26,8 +26,8 @@ const spiked = fc
 const any = fc.oneof(plain, spiked).map((given) => distributionSchema.parse(given));
 
 describe('the short form of a delay', () => {
-  it('parses back to the delay that was formatted', () => {
-    fc.assert(
+  it('parses back to the delay that was formatted', async () => {
+    await fc.assert(
       fc.property(any, (delay) => {
         expect(parseDistribution(formatDistribution(delay))).toEqual(delay);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { leastTimeMs } from '../../../src/lab/runs/startOrder';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
@@ -56,7 +56,7 @@ describe.each([
   });
 });
 
-it('the margin takes at most a quarter of Live’s time limit, whatever the ranges', () => {
+it('the margin takes at most a quarter of Live’s time limit, whatever the ranges', async () => {
   const ms = fc.constantFrom(100, 150, 200, 400, 750, 1100, 3000, 20_000);
   const range = fc.tuple(ms, ms).map(([minMs, widthMs]) => [minMs, minMs + widthMs]);
   const clusters = fc.record({
@@ -67,7 +67,7 @@ it('the margin takes at most a quarter of Live’s time limit, whatever the rang
     preVote: fc.boolean(),
     checkQuorum: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, fc.dictionary(fc.constantFrom('A', 'B', 'C'), range), (cluster, ranges) => {
       const experiment = fast(cluster, ranges);
       expect(leastTimeMs(experiment)).toBeLessThanOrEqual(timeLimitMs(true, [experiment]) / 4);

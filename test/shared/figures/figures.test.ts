@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { roundTop, ticksOf } from '../../../src/shared/figures/axis';
 import { wilson } from '../../../src/shared/basics/proportion';
@@ -35,12 +35,12 @@ const downtime = (downtimesMs: number[], more: Partial<DowntimeFigure> = {}) =>
   downtimeFigure({ name: 'measured', spread: spreadOf(downtimesMs, downtimesMs.length), ...more });
 
 describe('an axis', () => {
-  it('has round ticks within its ends, whatever those are', () => {
+  it('has round ticks within its ends, whatever those are', async () => {
     const ends = fc.tuple(
       fc.double({ min: 0, max: 1e6, noNaN: true }),
       fc.double({ min: 1e-3, max: 1e6, noNaN: true }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(ends, ([min, span]) => {
         const axis = { label: '', min, max: min + span, tick };
         const ticks = ticksOf(axis);

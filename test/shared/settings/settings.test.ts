@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatDistribution } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -120,8 +120,8 @@ const TEXTS: Readonly<Record<SettingId, fc.Arbitrary<string>>> = {
 describe.each(SETTING_IDS)('the setting %s', (id) => {
   const parameter = SETTINGS[id];
 
-  it('parses its canonical form to the same value as the typed form', () => {
-    fc.assert(
+  it('parses its canonical form to the same value as the typed form', async () => {
+    await fc.assert(
       fc.property(TEXTS[id], (text) => {
         const canonical = parameter.canonical(text);
         expect(parameter.canonical(canonical)).toBe(canonical);
@@ -131,8 +131,8 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
     );
   });
 
-  it('reads back the value that it applied to an experiment', () => {
-    fc.assert(
+  it('reads back the value that it applied to an experiment', async () => {
+    await fc.assert(
       fc.property(TEXTS[id], (text) => {
         const applied = parameter.apply(text, BASE);
         expect(parameter.apply(parameter.read(applied), BASE)).toEqual(applied);
@@ -225,8 +225,8 @@ describe('expandValues', () => {
     expect(() => expandValues(text)).toThrow(/values/);
   });
 
-  it('ends a range at its last step', () => {
-    fc.assert(
+  it('ends a range at its last step', async () => {
+    await fc.assert(
       fc.property(
         tenths(1000),
         fc.integer({ min: 1, max: 100 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { retuneSchema, timingSchema, type Timing } from '../../../src/shared/cluster/settings';
 import { systemIdSchema, SYSTEMS, type SystemId } from '../../../src/shared/systems';
@@ -50,16 +50,16 @@ describe.each(ids)('%s', (id) => {
 });
 
 describe.each(settable)('the configuration of %s', (id) => {
-  it('is always generated in a form that the system accepts, even for the shortest timeouts', () => {
-    fc.assert(
+  it('is always generated in a form that the system accepts, even for the shortest timeouts', async () => {
+    await fc.assert(
       fc.property(wantedTimings(1, 40), (wanted) => {
         expect(problemIn(id, SYSTEMS[id].nearest(wanted).text)).toBeNull();
       }),
     );
   });
 
-  it('round-trips from settings to text and back', () => {
-    fc.assert(
+  it('round-trips from settings to text and back', async () => {
+    await fc.assert(
       fc.property(wantedTimings(20, 6000), (wanted) => {
         const setting = SYSTEMS[id].nearest(wanted);
         expect(read(id, setting.text)).toEqual(setting);
@@ -67,8 +67,8 @@ describe.each(settable)('the configuration of %s', (id) => {
     );
   });
 
-  it('never has a shorter timeout than requested, if the system allows that timeout', () => {
-    fc.assert(
+  it('never has a shorter timeout than requested, if the system allows that timeout', async () => {
+    await fc.assert(
       fc.property(wantedTimings(20, 6000), (wanted) => {
         const { follower } = SYSTEMS[id].nearest(wanted).elections;
         expect(waitQuantile(follower, 0)).toBeGreaterThanOrEqual(wanted.timeoutMs);
@@ -110,8 +110,8 @@ describe('a lease', () => {
   });
 });
 
-it('TiKV’s minimum is a tick above its timeout, so no node campaigns while votes are ignored', () => {
-  fc.assert(
+it('TiKV’s minimum is a tick above its timeout, so no node campaigns while votes are ignored', async () => {
+  await fc.assert(
     fc.property(wantedTimings(1, 6000), (wanted) => {
       const { follower, refuses } = SYSTEMS.tikv.nearest(wanted).elections;
       if (follower.kind !== 'ticks' || refuses === null || refuses === 'until-it-stands')

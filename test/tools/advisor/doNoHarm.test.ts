@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { timeoutOf } from '../../../src/tools/advisor/candidates';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
@@ -64,7 +64,7 @@ const RUNS = Number(process.env['RAFT_LAB_ADVICE_RUNS'] ?? 15);
 const ROUNDING = 1 - 1e-9;
 
 describe.each(INPUTS)('a higher %s', (input) => {
-  it('never predicts a more stable cluster, at any setting', () => {
+  it('never predicts a more stable cluster, at any setting', async () => {
     const property = fc.property(clusters, fc.constantFrom(450, 900, 2700, 9000), (cluster, timeoutMs) => {
       const system = SYSTEMS[cluster.system];
       const other = system.nearest({ timeoutMs, widthMs: timeoutMs, heartbeatMs: timeoutMs / 9 });
@@ -74,10 +74,10 @@ describe.each(INPUTS)('a higher %s', (input) => {
         expect(perDay(input)).toBeGreaterThanOrEqual(ROUNDING * perDay());
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 10 * RUNS });
+    await fc.assert(property, { seed: 1, numRuns: 10 * RUNS });
   });
 
-  it('never gets a shorter timeout without a stated goal', () => {
+  it('never gets a shorter timeout without a stated goal', async () => {
     useSmallSamples(200);
     const property = fc.property(clusters, (cluster) => {
       const timeoutMs = (worse?: Input): number =>
@@ -86,11 +86,11 @@ describe.each(INPUTS)('a higher %s', (input) => {
       expect(beforeMs).toBeGreaterThanOrEqual(timeoutOf(SYSTEMS[cluster.system].installed));
       expect(timeoutMs(input)).toBeGreaterThanOrEqual(beforeMs);
     });
-    fc.assert(property, { seed: INPUTS.indexOf(input), numRuns: RUNS });
+    await fc.assert(property, { seed: INPUTS.indexOf(input), numRuns: RUNS });
   });
 });
 
-it('a stated goal lowers only a timeout that misses it, and only feasible advice has rollout steps', () => {
+it('a stated goal lowers only a timeout that misses it, and only feasible advice has rollout steps', async () => {
   useSmallSamples(1000);
   const property = fc.property(clusters, fc.constantFrom(300, 1500, 6000, 40_000), (cluster, goalMs) => {
     const { present, advised, change } = systemAdvice(requestOf(cluster, undefined, goalMs));
@@ -101,7 +101,7 @@ it('a stated goal lowers only a timeout that misses it, and only feasible advice
       isNeeded && isTooSlow ? 0 : timeoutOf(present.setting),
     );
   });
-  fc.assert(property, { seed: 1, numRuns: 3 * RUNS });
+  await fc.assert(property, { seed: 1, numRuns: 3 * RUNS });
 });
 
 it('a stall that no setting survives leaves a remedy for the other causes in the headline', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SystemId } from '../../../src/shared/systems';
 import { clusterSizeIn } from '../../../src/tools/advisor/configuration/clusterSize';
@@ -124,7 +124,7 @@ const timeouts = (text: string, id: SystemId = 'etcd') => timeoutsIn(id, text);
 
 it.each(Object.entries(FILES))(
   'joined files give what each gives alone, in any order: %s',
-  (_, [id, template]) => {
+  async (_, [id, template]) => {
     const captions = fc.constantFrom(...CAPTIONS, ...OF_FILES, ...UNCLEAR);
     const property = fc.property(
       servers,
@@ -145,7 +145,7 @@ it.each(Object.entries(FILES))(
         expect(joined, text).toEqual(isOpen ? { least: Math.min(...alone.map(Number)) } : read);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: Number(process.env['RAFT_LAB_SEEDS'] ?? 40) });
+    await fc.assert(property, { seed: 1, numRuns: Number(process.env['RAFT_LAB_SEEDS'] ?? 40) });
   },
 );
 

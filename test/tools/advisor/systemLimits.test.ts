@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SYSTEMS, systemIdSchema } from '../../../src/shared/systems';
 import { candidatesFor, DEFAULT_SHAPE, OTHER_SHAPES, timeoutOf } from '../../../src/tools/advisor/candidates';
@@ -121,7 +121,7 @@ function presentTexts(id) {
 }
 
 describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits of %s', (id) => {
-  it('hold for the setting nearest to any timing', () => {
+  it('hold for the setting nearest to any timing', async () => {
     const ms = between(0.1, 10_000_000);
     const timings = fc.record({ timeoutMs: ms, widthMs: ms, heartbeatMs: ms, readLeaseMs: optional(ms) });
     const property = fc.property(
@@ -132,10 +132,10 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
         expect(wanted.flatMap((one) => brokenBy(id, present, system.nearest(one)))).toEqual([]);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 25, endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 25, endOnFailure: true });
   });
 
-  it('hold for every step towards any candidate', () => {
+  it('hold for every step towards any candidate', async () => {
     const shapes = fc.constantFrom(DEFAULT_SHAPE, ...OTHER_SHAPES);
     const property = fc.property(presentTexts(id), shapes, fc.noBias(fc.nat()), (present, shape, pick) => {
       const { system, setting } = readConfiguration(id, present) as Configuration;
@@ -144,10 +144,10 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
       const steps = changePlan(system, setting, candidates[pick % candidates.length]!, judge);
       expect(brokenByRollout(id, present, setting, steps)).toEqual([]);
     });
-    fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
   });
 
-  it('hold for the advice and its rollout', () => {
+  it('hold for the advice and its rollout', async () => {
     useSmallSamples(1000);
     const inputs: fc.Arbitrary<Given> = fc.record({
       present: presentTexts(id),
@@ -169,7 +169,7 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
       [{ present: '', goal: { p99DowntimeMs: 700 } }, undefined],
       [{ present: '', observed: { perDay: 30 } }, undefined],
     ];
-    fc.assert(property, { seed: 1, numRuns: 5, examples, endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 5, examples, endOnFailure: true });
   });
 });
 

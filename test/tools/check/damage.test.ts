@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../src/tools/check/checkTrace';
 import type { CheckedTrace } from '../../../src/shared/safety/traceView';
@@ -78,7 +78,7 @@ describe('checking several trace files, one of them truncated,', () => {
   it('reports no violation for a correct store, wherever the files are truncated', async () => {
     const step = fc.record({ file: fc.nat(2), isPut: fc.boolean() });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step, { minLength: 20, maxLength: 30 }),
         fc.array(fc.nat(), { minLength: 1, maxLength: 3 }),
         async (steps, cuts) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { quickClientEvent } from '../../../src/tools/check/clientLine';
 import { asTrace, traceLineSchema } from '../../../src/shared/safety/traceFormat';
@@ -34,7 +34,7 @@ it('client events survive a round trip through JSONL', () => {
   expect(asTrace(parsed(text).events)).toBe(text);
 });
 
-it('the JSONL fast path accepts only what the schema accepts, with the same result', () => {
+it('the JSONL fast path accepts only what the schema accepts, with the same result', async () => {
   const odd = fc.constantFrom<unknown>(
     null,
     '',
@@ -69,7 +69,7 @@ it('the JSONL fast path accepts only what the schema accepts, with the same resu
     fc.record({ type, client: text, value: text, operation, node: text }, { requiredKeys: [] }),
   );
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(line, (written) => {
       const quick = quickClientEvent(written, 'file', 1);
       if (quick === null) return;

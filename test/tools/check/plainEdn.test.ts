@@ -1,9 +1,9 @@
 import { parseEDNString } from 'edn-data';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plainEdn } from '../../../src/tools/check/jepsen/plainEdn';
 
-it('plainEdn returns the same result as edn-data, or none', () => {
+it('plainEdn returns the same result as edn-data, or none', async () => {
   const atom = fc.oneof(
     fc.constantFrom('nil', '0', '-0', '007', '1.5', '2N', 'nils'),
     fc.integer().map(String),
@@ -18,7 +18,7 @@ it('plainEdn returns the same result as edn-data, or none', () => {
   );
   const texts = fc.array(fc.tuple(token, fc.constantFrom(' ', ', ', '')), { minLength: 1, maxLength: 4 });
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (parts) => {
       const text = parts.flat().join('');
       const values = plainEdn(text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { machineNameFrom, readAnswer, writeProblem, writeTrials } from '../../../src/tools/workers/messages';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
@@ -30,8 +30,8 @@ describe('a worker’s response', () => {
     expect(() => readAnswer(bytes)).toThrow('These trials are incomplete.');
   });
 
-  it('with any byte changed is either rejected or parsed as trials', () => {
-    fc.assert(
+  it('with any byte changed is either rejected or parsed as trials', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: BYTES.length - 1 }), fc.integer({ min: 1, max: 255 }), (at, change) => {
         const changed = Buffer.from(BYTES);
         changed[at] = (changed[at] ?? 0) ^ change;

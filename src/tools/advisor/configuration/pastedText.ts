@@ -32,20 +32,18 @@ const PLAIN_VARIABLE = /^\{\{-? *(\w+) *\|/;
 
 /** Normalizes typographic quotes, dashes and spaces, and rewrites template placeholders as shell variables. */
 export function asTyped(text: string): string {
-  return (
-    text
-      .replaceAll(/\r\n?|[\u2028\u2029]/g, '\n')
-      .replace(/^\uFEFF/, '')
-      .replaceAll(/[“”„]/g, '"')
-      .replaceAll(/[‘’]/g, "'")
-      .replaceAll(/(?<=^|\s)[–—](?=\w)/gm, '--')
-      // Drop lines that hold only a template directive; rewrite other placeholders as `${name:-default}`.
-      .replaceAll(/^[ \t]*\{\{[^{}]*\}\}[ \t]*$/gm, '')
-      .replaceAll(TEMPLATE, (all, otherwise: string | undefined) =>
-        otherwise === undefined
-          ? `\${${EXPRESSION}}`
-          : `\${${PLAIN_VARIABLE.exec(all)?.[1] ?? EXPRESSION}:-${otherwise}}`,
-      )
-      .replaceAll(/[\u00A0\uFEFF]/g, ' ')
-  );
+  return text
+    .replaceAll(/\r\n?|[\u2028\u2029]/g, '\n')
+    .replace(/^\uFEFF/, '')
+    .replaceAll(/[“”„]/g, '"')
+    .replaceAll(/[‘’]/g, "'")
+    .replaceAll(/(?<=^|\s)[–—](?=\w)/gm, '--')
+    // Drop lines that hold only a template directive; rewrite other placeholders as `${name:-default}`.
+    .replaceAll(/^[ \t]*\{\{[^{}]*\}\}[ \t]*$/gm, '')
+    .replaceAll(TEMPLATE, (all, otherwise: string | undefined) =>
+      otherwise === undefined
+        ? `\${${EXPRESSION}}`
+        : `\${${PLAIN_VARIABLE.exec(all)?.[1] ?? EXPRESSION}:-${otherwise}}`,
+    )
+    .replaceAll(/[\u00A0\uFEFF]/g, ' ');
 }
