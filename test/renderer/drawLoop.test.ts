@@ -115,6 +115,7 @@ it('the loop idles while there is nothing to draw', () => {
   const remove = loop.add(drawing('ring', 0));
   next(0);
   remove();
+  expect(vi.getTimerCount()).toBe(0);
   next(33);
   expect(vi.getTimerCount()).toBe(0);
   loop.add(drawing('chart', 80));

@@ -53,7 +53,9 @@ export class DrawLoop {
     }
     return () => {
       this.#drawings.delete(drawing);
-      if (this.#drawings.size === 0) this.#dueMs = -Infinity;
+      if (this.#drawings.size > 0) return;
+      this.#dueMs = -Infinity;
+      this.#endRest();
     };
   }
 
