@@ -1,5 +1,4 @@
 import { cached } from '../../shared/basics/cache';
-import { groupBy } from '../../shared/basics/groupBy';
 import { canonical } from '../../shared/basics/same';
 import { searchedText, searchFor } from '../../shared/basics/search';
 import { SerialQueue } from '../../shared/basics/serialQueue';
@@ -119,7 +118,7 @@ interface ListNames {
 /** Names the oldest run of each set of settings, so that a new run renumbers no variant, and gives the others its label. */
 function listNames(heads: readonly RunHead[]): ListNames {
   const alike = [
-    ...groupBy(heads.toReversed(), (head) =>
+    ...Map.groupBy(heads.toReversed(), (head) =>
       hasUnknownSettings(head) ? head : head.experiment.cluster,
     ).values(),
   ];

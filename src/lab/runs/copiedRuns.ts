@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { plural } from '../../shared/basics/format';
-import { groupBy } from '../../shared/basics/groupBy';
 import { canonical } from '../../shared/basics/same';
 import { readAbout } from './about';
 import { fewAtOnce } from './fewAtOnce';
@@ -53,7 +52,7 @@ export async function distinctRuns(all: readonly OpenRun[]): Promise<DistinctRun
           ? `Run ${nameOf(run)} is named twice.`
           : `Run ${nameOf(run)} repeats ${plural(repeated.size, 'trial')} of ${nameOf(longest.run)}.`,
       ),
-    clashes: [...groupBy(kept, ({ id }) => id).values()].flatMap(([first, ...others]) =>
+    clashes: [...Map.groupBy(kept, ({ id }) => id).values()].flatMap(([first, ...others]) =>
       others.flatMap(({ run }) =>
         first === undefined
           ? []

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { LabError, messageOf } from '../../shared/basics/errors';
-import { groupBy } from '../../shared/basics/groupBy';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { readTrials } from './readTrials';
 
@@ -26,7 +25,7 @@ export async function repeatsAmong<Source extends { readonly path: string; reado
   sources: readonly Source[],
 ): Promise<Map<Source, Repeats<Source>>> {
   const found = new Map<Source, Repeats<Source>>();
-  for (const group of groupBy(sources, ({ origin }) => origin).values()) {
+  for (const group of Map.groupBy(sources, ({ origin }) => origin).values()) {
     if (group.length === 1) continue;
     const read: { readonly source: Source; readonly trials: Map<string, number> }[] = [];
     for (const source of group) read.push({ source, trials: await numbersByHash(source.path) });

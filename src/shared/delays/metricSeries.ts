@@ -1,5 +1,4 @@
 import { plural } from '../basics/format';
-import { groupBy } from '../basics/groupBy';
 import { MAX_METRIC_SERIES, tooMany } from '../basics/limits';
 import { histogramCount } from './histogram';
 import { durationHistogram, type DurationHistogram, type Metrics, type MetricSample } from './prometheus';
@@ -28,7 +27,7 @@ const withoutBound = (labels: Labels): Labels =>
 /** Splits a metric's samples by page. A sample whose labels were seen before is on a later page. */
 function byPage(samples: readonly MetricSample[]): MetricSample[][] {
   const seen = new Map<string, number>();
-  const pages = groupBy(samples, ({ labels }) => {
+  const pages = Map.groupBy(samples, ({ labels }) => {
     const key = keyOf(labels);
     const page = seen.get(key) ?? 0;
     seen.set(key, page + 1);
@@ -54,7 +53,7 @@ export function seriesToUse(
   const pages = byPage(metrics.get(`${name}_bucket`) ?? []);
   const found = pages.flatMap((samples, page) =>
     Array.from(
-      groupBy(samples, ({ labels }) => keyOf(withoutBound(labels))),
+      Map.groupBy(samples, ({ labels }) => keyOf(withoutBound(labels))),
       ([key, own]) => {
         const [first] = own;
         return { key, page, own, host: first?.host, labels: withoutBound(first?.labels ?? {}) };
@@ -70,7 +69,7 @@ export function seriesToUse(
     (suffix) =>
       [
         `${name}_${suffix}`,
-        groupBy(metrics.get(`${name}_${suffix}`) ?? [], ({ labels }) => keyOf(labels)),
+        Map.groupBy(metrics.get(`${name}_${suffix}`) ?? [], ({ labels }) => keyOf(labels)),
       ] as const,
   );
   const series = found.flatMap(({ key, page, own, host, labels }, at): Series[] => {

@@ -1,5 +1,4 @@
 import { capitalised, count, duration, inSeries, plural, rangeInWords, UNKNOWN } from '../basics/format';
-import { groupBy } from '../basics/groupBy';
 import { majorityOf } from '../basics/ids';
 import { plainLine } from '../basics/plainLine';
 import { NO_LOST_HEARTBEAT } from '../predict/adviceFigures';
@@ -127,7 +126,7 @@ export function lacksMajority(findings: Findings): boolean {
 export function incidentGroups(findings: Pick<Findings, 'elections'>): Election[][] {
   const incidents = incidentsOf(findings);
   const byCause = CAUSES.flatMap((cause) => incidents.filter((one) => one.cause === cause));
-  const groups = groupBy(byCause, (election) => accountShown(election)?.what ?? causeInWords(election));
+  const groups = Map.groupBy(byCause, (election) => accountShown(election)?.what ?? causeInWords(election));
   const size = ([key, group]: [string, Election[]]): number =>
     key === CAUSE_LABELS.unknown ? 0 : group.length;
   return [...groups].sort((a, b) => size(b) - size(a)).map(([, group]) => group);

@@ -1,6 +1,5 @@
 import { cached } from '../basics/cache';
 import { inSeries, rangeInWords } from '../basics/format';
-import { groupBy } from '../basics/groupBy';
 import type { ClusterSettings } from '../cluster/settings';
 import { sitesOf } from '../delays/places';
 import { durabilityOf, withFast } from '../experiment/chargedWrites';
@@ -39,7 +38,7 @@ function asTested(designs: readonly Labelled[]): Tested[] {
 
 /** Returns the paths that labels leave out. The sites make a long phrase, and usually follow from the number of nodes. */
 function omittedAmong(designs: readonly Labelled[]): string[] {
-  const doSitesFollow = [...groupBy(designs, ({ settings }) => settings.nodes)].every(
+  const doSitesFollow = [...Map.groupBy(designs, ({ settings }) => settings.nodes)].every(
     ([nodes, alike]) =>
       new Set(alike.map(({ settings: { places } }) => places && sitesOf(places, nodes).join())).size === 1,
   );

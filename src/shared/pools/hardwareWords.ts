@@ -1,5 +1,4 @@
 import { duration, inSeries, rangeInWords } from '../basics/format';
-import { groupBy } from '../basics/groupBy';
 import { same } from '../basics/same';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import { predictedWrite } from '../experiment/chargedWrites';
@@ -23,7 +22,7 @@ const MOST_NAMED = 2;
 export function hardwareInWords(own: JudgedDesign, others: readonly JudgedDesign[]): string {
   if (own.p99.value === Infinity || hasNodeTimeouts(own.settings)) return '';
   const plain = others.filter(({ settings }) => !hasNodeTimeouts(settings));
-  return [...groupBy(plain, ({ settings }) => rivalsKey(settings)).values()]
+  return [...Map.groupBy(plain, ({ settings }) => rivalsKey(settings)).values()]
     .flatMap((rivals) => chosenRange(judgeRanges(rivals)) ?? [])
     .filter((best, at) => at === 0 || gainsOf(best, own).length > 0)
     .slice(0, MOST_NAMED)

@@ -1,5 +1,4 @@
 import { cached } from '../basics/cache';
-import { groupBy } from '../basics/groupBy';
 import { asRun } from '../experiment/chargedWrites';
 import type { PooledTrials } from '../results/runs/run';
 import { plural } from '../basics/format';
@@ -48,7 +47,9 @@ export function poolsOf(
   runningIds: readonly string[],
   read: ReadonlyMap<string, PooledTrials | null>,
 ): Pool[] {
-  const groups = groupBy(results, (result) => (runningIds.includes(result.id) ? result.id : groupOf(result)));
+  const groups = Map.groupBy(results, (result) =>
+    runningIds.includes(result.id) ? result.id : groupOf(result),
+  );
   return [...groups.values()].flatMap((group) => {
     const superseded = group.every(needsRepeat) ? [] : group.filter(needsRepeat);
     // Count each seed once: runs with the same seed draw the same timeouts, so they are not independent samples.

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../shared/basics/groupBy';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { FactOf } from '../../../shared/cluster/facts';
 import { votedFor } from '../../state/cluster/voteRefusals';
@@ -18,7 +17,7 @@ type Evidence = Pick<TrialTrace, 'facts' | 'disturbances'>;
 
 /** Explains why a candidate lacked these servers' votes, e.g. "C and D voted for themselves; A had crashed". */
 export function missingVotes(trace: Evidence, candidacy: Candidacy, missing: readonly NodeId[]): string {
-  return [...groupBy(missing, (voter) => reasonOf(trace, candidacy, voter))]
+  return [...Map.groupBy(missing, (voter) => reasonOf(trace, candidacy, voter))]
     .map(([why, voters]) => {
       const did = voters.length > 1 ? why.replace('itself', 'themselves') : why;
       return `${inSeries(voters.map((id) => nodeLetter(id)))} ${did}`;

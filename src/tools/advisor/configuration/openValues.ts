@@ -1,5 +1,4 @@
 import { LabError } from '../../../shared/basics/errors';
-import { groupBy } from '../../../shared/basics/groupBy';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { KeysInText, type Assignment } from '../../../shared/systems/keysInText';
 import { withoutComments } from '../../../shared/systems/withoutComments';
@@ -39,7 +38,8 @@ export function openValuesIn(
   const open = [...timingIn(id, text)].flatMap(([key, all]) => {
     const last = ofParts.flatMap((part) => part.get(key)?.slice(-1) ?? []);
     // Between an option's names, such as a flag and a variable, the system's own precedence decides.
-    const rivals = servers > 1 ? [all] : [...groupBy(last, ({ words }) => words.replace(/=.*/, '')).values()];
+    const rivals =
+      servers > 1 ? [all] : [...Map.groupBy(last, ({ words }) => words.replace(/=.*/, '')).values()];
     const differ = rivals.some((some) => new Set(some.map(({ value }) => value)).size > 1);
     const lacking = servers > 1 && all.length % servers !== 0 ? [null] : [];
     return differ || lacking.length > 0 ? [[key, [...rivals.flat(), ...lacking]] as const] : [];

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../shared/basics/groupBy';
 import { activeIn, ADDRESSES, ANY_HOST, IDENTITIES, valuesIn } from './identities';
 
 /** This file finds what a server's configuration has only once. A text that repeats such a mark may hold several servers. */
@@ -30,7 +29,7 @@ export function serverMarks(text: string): ServerMarks {
   const active = activeIn(text);
   // A drop-in replaces the unit's command after an empty ExecStart=, and a template uses only one of its branches.
   const effective = active.replaceAll(/^ExecStart=\s+ExecStart=|\{%-? el(?:se|if)(?:[^{]|\{(?!%))*/gm, '');
-  const repeats = groupBy(effective.matchAll(SET_ONCE), (found) => found.slice(1).join(''));
+  const repeats = Map.groupBy(effective.matchAll(SET_ONCE), (found) => found.slice(1).join(''));
   const identities = IDENTITIES.map((pattern) => valuesIn(active, pattern));
   const names = identities.reduce((most, values) => (values.length > most.length ? values : most));
   const marks = [...repeats.values()].reduce((most, { length }) => Math.max(most, length), names.length);

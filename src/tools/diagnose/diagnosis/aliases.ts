@@ -1,4 +1,3 @@
-import { groupBy } from '../../../shared/basics/groupBy';
 import { FIRST_EPHEMERAL_PORT, type Sign } from '../logs/dialect';
 
 /** Matches aliases that identify no member: redacted values and wildcard addresses. */
@@ -68,7 +67,7 @@ export class Aliases {
   /** Joins `db1`, `db1.example.net` and `db1.example.net:8201`, unless another domain or port makes them ambiguous. */
   joinHosts(): void {
     for (const keyOf of [hostOf, shortHostOf])
-      for (const same of groupBy(this.#groups.keys(), keyOf).values())
+      for (const same of Map.groupBy(this.#groups.keys(), keyOf).values())
         if (isOneEndpoint(same)) this.join(same);
   }
 

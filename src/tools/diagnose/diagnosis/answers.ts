@@ -1,5 +1,4 @@
 import { inSeries } from '../../../shared/basics/format';
-import { groupBy } from '../../../shared/basics/groupBy';
 import { downRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, type Cluster } from './episode';
 import { factIn, is, isAnswer, sinceLastLeader, sinceLastStart, type EventOf } from './events';
@@ -65,7 +64,7 @@ export function campaignSeenIn(members: readonly Member[], sinceMs: number): Log
   const campaigns = members.flatMap(({ log }) => {
     const events = sinceLastLeader(log?.events ?? []).filter(({ atMs }) => atMs >= sinceMs);
     const refusals = sinceLastStart(events).filter(isRefusalForLeader);
-    return [...groupBy(refusals, ({ peer }) => peer).values()];
+    return [...Map.groupBy(refusals, ({ peer }) => peer).values()];
   });
   const isLasting = ([first, ...later]: readonly LogEvent[]): boolean =>
     first?.peer?.log === null &&

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../shared/basics/groupBy';
 import type { Sign } from '../logs/dialect';
 import { TRAITS } from '../systemTraits';
 import { Aliases, isAnonymous, kindsOf, type AliasGroup } from './aliases';
@@ -69,7 +68,7 @@ export class Identity {
 
   /** The logs of each server that has any. */
   get logs(): Map<AliasGroup, Part[]> {
-    return groupBy(this.#parts, ({ writer }) => this.of(writer));
+    return Map.groupBy(this.#parts, ({ writer }) => this.of(writer));
   }
 
   /** The servers that the logs show to be Raft members, each with the time of its first appearance. */

@@ -1,6 +1,5 @@
 import { LabError } from '../../../shared/basics/errors';
 import { inSeries } from '../../../shared/basics/format';
-import { groupBy } from '../../../shared/basics/groupBy';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { LogStream } from '../logs/logStream';
 
@@ -16,7 +15,7 @@ export function refuseSeveralDatabases(streams: readonly LogStream[]): void {
   const found = streams.flatMap((stream) =>
     databasesOf(stream).map((database) => ({ database, where: stream.source || stream.file })),
   );
-  const databases = [...groupBy(found, ({ database }) => database)].map(([database, own]) => {
+  const databases = [...Map.groupBy(found, ({ database }) => database)].map(([database, own]) => {
     const places = [...new Set(own.map(({ where }) => where))];
     return `${database} (${places.slice(0, MOST_NAMED).join(', ')}${places.length > MOST_NAMED ? ', …' : ''})`;
   });

@@ -1,5 +1,4 @@
 import { inSeries } from '../../../shared/basics/format';
-import { groupBy } from '../../../shared/basics/groupBy';
 import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
 import type { DiagnoseSettings } from '../../../shared/diagnosis/diagnosis';
 import type { Findings, LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
@@ -91,7 +90,7 @@ export async function readFindings(
 
 /** Groups the streams by system. The system with the most election-related lines comes first. */
 function bySystem(streams: readonly LogStream[]): [LoggedSystem, LogStream[]][] {
-  const groups = groupBy(streams, ({ dialect, system: own }) => {
+  const groups = Map.groupBy(streams, ({ dialect, system: own }) => {
     // If a stream does not name its product, use the product named by another stream with the same log format.
     const product = streams.find(
       (other) => other.dialect === dialect && (other.system ?? dialect.system) !== dialect.system,

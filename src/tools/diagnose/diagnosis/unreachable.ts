@@ -1,5 +1,4 @@
 import { inSeries } from '../../../shared/basics/format';
-import { groupBy } from '../../../shared/basics/groupBy';
 import type { UnreachableMember } from '../../../shared/diagnosis/findings';
 import { REJECTION } from '../logs/errorWordings';
 import { RETRY_MS } from './complaints';
@@ -16,7 +15,7 @@ const ADDRESS = /dial tcp (?:\S+->)?(\S+:\d+)/;
 
 /** Groups the `peerLost` events by the peer's name. Of two peers that may be one server, only one is kept. */
 export function byPeer(events: readonly LogEvent[]): Map<string, Report[]> {
-  const groups = [...groupBy(events.filter(is('peerLost')), ({ peer }) => peer)];
+  const groups = [...Map.groupBy(events.filter(is('peerLost')), ({ peer }) => peer)];
   const kept: Member[] = [];
   for (const [peer] of groups.toSorted(([, a], [, b]) => Number(isRefused(b)) - Number(isRefused(a))))
     if (peer !== null && !kept.some(peer.mayBe)) kept.push(peer);
@@ -39,7 +38,7 @@ export function isRejected(reports: readonly Report[]): boolean {
 
 /** Says how each peer failed, such as "m2 refused connections and m3 did not respond". */
 export function failuresInWords(reports: readonly PeerReports[]): string {
-  const byFailure = groupBy(reports, ([, own]) => {
+  const byFailure = Map.groupBy(reports, ([, own]) => {
     if (isRejected(own)) return 'answered only with errors';
     return isRefused(own) ? 'refused connections' : 'did not respond';
   });

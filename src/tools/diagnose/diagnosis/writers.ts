@@ -1,4 +1,3 @@
-import { groupBy } from '../../../shared/basics/groupBy';
 import { isAboutOther, type Sign } from '../logs/dialect';
 import type { AliasGroup, Aliases } from './aliases';
 import { DISORDER_MS, type ReadLine, type StreamLines } from './streamLines';
@@ -41,7 +40,7 @@ export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
   for (const [place, run] of runs.entries()) {
     const last = parts.at(-1);
     if (hasSeveralWriters(run, aliases)) {
-      const byWriter = groupBy(run, (line) => selvesIn(line).map(({ alias }) => aliases.of(alias))[0]);
+      const byWriter = Map.groupBy(run, (line) => selvesIn(line).map(({ alias }) => aliases.of(alias))[0]);
       for (const [group, own] of byWriter) if (group) parts.push(part(own, group.aliases[0] ?? '', true));
     } else {
       // The lines after an omission may be another member's, so they do not inherit the previous writer.
