@@ -1,7 +1,8 @@
 /** Monotonic milliseconds as a float, comparable between the processes of one machine (CLOCK_MONOTONIC). */
 export function monotonicMs(): number {
-  const [seconds, nanoseconds] = process.hrtime();
-  return seconds * 1e3 + nanoseconds / 1e6;
+  // Destructuring would allocate an iterator on each read, until V8 has compiled this function.
+  const time = process.hrtime();
+  return time[0] * 1e3 + time[1] / 1e6;
 }
 
 /** Time before the deadline at which a busy-wait starts reading the clock continuously, ms. */
@@ -19,19 +20,21 @@ let rounds = 64;
  */
 export function watchUntil(atMs: number): number {
   let nowMs = monotonicMs();
-  while (nowMs < atMs) {
-    if (atMs - nowMs > NEAR_MS) pause(nowMs);
-    nowMs = monotonicMs();
-  }
+  while (nowMs < atMs) nowMs = atMs - nowMs > NEAR_MS ? pause(nowMs) : monotonicMs();
   return nowMs;
 }
 
-/** Spins briefly and adapts the iteration count, because the loop's speed depends on whether V8 has compiled it. */
-function pause(fromMs: number): void {
+/**
+ * Spins briefly and returns the current time. It adapts the iteration count, because the loop's speed depends on whether
+ * V8 has compiled it.
+ */
+function pause(fromMs: number): number {
   count(rounds);
-  const tookMs = monotonicMs() - fromMs;
+  const nowMs = monotonicMs();
+  const tookMs = nowMs - fromMs;
   if (tookMs < SHORTEST_PAUSE_MS) rounds = Math.min(MOST_ROUNDS, 2 * rounds);
   else if (tookMs > LONGEST_PAUSE_MS) rounds = Math.max(1, rounds >> 1);
+  return nowMs;
 }
 
 const counted = new Int32Array(1);
