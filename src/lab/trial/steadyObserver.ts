@@ -54,8 +54,8 @@ export class SteadyObserver {
   #spurious = 0;
   /** Term of the last leader against which a spurious election was counted. */
   #countedTerm = -1;
-  /** For each node, the term of the last leader against which it campaigned. */
-  readonly #opposedTerms = new Map<NodeId, number>();
+  /** For each node, the term of the last leader against which it campaigned, and why it first did. */
+  readonly #oppositions = new Map<NodeId, { term: number; cause: SpuriousCause | null }>();
   /** The last leader that stepped down under CheckQuorum. Null once it has been replaced or has crashed. */
   #quorumLoss: QuorumLoss | null = null;
 
@@ -127,16 +127,18 @@ export class SteadyObserver {
       this.#quorumLoss !== null && this.#quorumLoss.term > (leads?.term ?? -1) ? this.#quorumLoss : null;
     const led = gaveUp ?? leads;
     if (led === null || term <= led.term) return;
-    const isAgain = this.#opposedTerms.get(candidate) === led.term && this.followed?.term === led.term;
-    this.#opposedTerms.set(candidate, led.term);
+    const earlier = this.#oppositions.get(candidate);
+    const isAgain = earlier?.term === led.term && this.followed?.term === led.term;
+    // A candidate ignores the heartbeats of an earlier term, so only its first campaign shows the cause.
+    const missed = isAgain
+      ? earlier.cause
+      : causeOfMissedHeartbeat(candidate, led.leader, atMs, this.#electedMs.get(led.leader));
+    this.#oppositions.set(candidate, { term: led.term, cause: missed });
     if (led.term === this.#countedTerm && !isAgain) return;
     if (!this.#reachesMajority(led.leader)) return;
     this.#countedTerm = led.term;
     this.#spurious += 1;
-    const cause =
-      gaveUp === null
-        ? causeOfMissedHeartbeat(candidate, led.leader, atMs, this.#electedMs.get(led.leader))
-        : gaveUp.cause;
+    const cause = gaveUp === null ? missed : gaveUp.cause;
     if (cause !== null) this.#causes[cause] += 1;
   }
 

@@ -197,3 +197,11 @@ it('each campaign of a follower counts while a majority follows the leader', () 
   for (const term of [2, 3, 4]) see(stands(1000 * term, 5, term));
   expect(watch.end(9000)).toMatchObject({ spuriousElections: 3, leaderlessMs: 0 });
 });
+
+it('the further campaigns of a follower have the cause of its first', () => {
+  cause = 'stall';
+  see(stands(2000, 5, 2));
+  cause = 'lateHeartbeat';
+  see(stands(2200, 5, 3));
+  expect(watch.end(9000).causes).toMatchObject({ stall: 2, lateHeartbeat: 0 });
+});
