@@ -29,8 +29,8 @@ export async function makeLinuxArchive(output) {
 /**
  * Lets every user run the app whatever the builder's umask, and drops a setuid bit from the sandbox's helper.
  *
- * @param {{ stat: { mode: number } }} entry
+ * @param {{ mode: number }} entry
  */
-function normaliseMode({ stat }) {
-  stat.mode = (stat.mode & ~0o7777) | (stat.mode & 0o100 ? 0o755 : 0o644);
+function normaliseMode(entry) {
+  entry.mode = entry.mode & 0o100 ? 0o755 : 0o644;
 }
