@@ -51,9 +51,8 @@ const clusters = fc
     latencyMs: latency * minMs,
   }));
 
-it('no change for the sake of split votes lengthens the mean of the slowest 5% by more than a tenth', () => {
-  const slowdowns = fc
-    .sample(clusters, { seed: 1, numRuns: 16 })
+it('no change for the sake of split votes lengthens the mean of the slowest 5% by more than a tenth', async () => {
+  const slowdowns = (await fc.sample(clusters, { seed: 1, numRuns: 16 }))
     .map((cluster) => ({ cluster, factor: slowdownOf(cluster) }))
     .filter(({ factor }) => factor !== null);
   expect(slowdowns.length).toBeGreaterThanOrEqual(3);
