@@ -150,4 +150,9 @@ describe('a lab that stops responding', () => {
     await page.getByRole('alert').getByText('The lab is not responding.').waitFor();
     expect(await page.getByRole('button', { name: /^Node A/ }).count()).toBe(1);
   });
+
+  it('is not needed to open a popover for the first time', async () => {
+    await page.getByRole('button', { name: /More settings/ }).click();
+    await expect.poll(() => page.getByText('Blocking writes').isVisible()).toBe(true);
+  });
 });
