@@ -71,9 +71,11 @@ it(
     await stallDisk(members[before.leader]!);
     expect((await leadership(members)).term).toBeGreaterThan(before.term);
 
-    const { elections, remedy } = await diagnose();
+    const { elections, remedy, stalls } = await diagnose();
     const place = elections.findIndex(({ term }) => term! > before.term);
-    expect(elections[place]).toMatchObject({
+    // The logs are deleted with the test's folder, so a failure must say what they showed.
+    const found = JSON.stringify({ ...elections[place], stalls });
+    expect(elections[place], found).toMatchObject({
       cause: 'leader-stall',
       member: `m${before.leader}`,
       stall: { kind: 'disk' },
