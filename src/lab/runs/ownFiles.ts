@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { isLockName } from '../basics/folderLock';
 import { readStoredStart } from '../basics/inputFile';
 import { isDataFolderName, NODES_FOLDER } from '../cluster/dataFolder';
-import { BACKUP_FOLDER, CELLS_FOLDER, isResultId, REPORT_FILE } from './folder';
+import { BACKUP_FOLDER, CELLS_FOLDER, isResultId, isSystemError, REPORT_FILE } from './folder';
 import { UNOWNED_CLUSTER } from './nodeData';
 import { isLabName, isResult, storedFileTest } from './recognise';
 import type { ResultKind } from './resultLock';
@@ -41,7 +41,7 @@ export function contentsOf(root: string, kind: ResultKind, name = basename(root)
 
   /** @param take records an entry as the lab's, or returns false */
   function visit(folder: string, take: (entry: Dirent, path: string) => boolean): true {
-    for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
+    for (const entry of entriesOf(join(root, folder))) {
       const path = join(folder, entry.name);
       if (!isFolderMetadata(entry) && !take(entry, path)) contents.others.push(path);
     }
@@ -91,6 +91,16 @@ export function contentsOf(root: string, kind: ResultKind, name = basename(root)
   if (!lstatSync(root).isDirectory()) contents[isResult(root, kind, name) ? 'own' : 'others'].push('');
   else if (!takeResult('', kind, name)) contents.others.push('');
   return contents;
+}
+
+/** A folder that has vanished is empty: the guard of a killed lab may be removing its node data meanwhile. */
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch (error) {
+    if (isSystemError(error, 'ENOENT')) return [];
+    throw error;
+  }
 }
 
 function isTemporary(path: string): boolean {

@@ -100,8 +100,13 @@ async function moveOwn({ own, folders }: Contents, from: string, to: string): Pr
     for (const folder of folders) await mkdir(join(to, folder), { recursive: true });
     for (const file of own.filter((path) => !isLockName(basename(path)))) {
       if (isTaken(join(to, file))) throw new Error(`${join(to, file)} already exists`);
-      await renameFile(join(from, file), join(to, file));
-      moved.push(file);
+      try {
+        await renameFile(join(from, file), join(to, file));
+        moved.push(file);
+      } catch (error) {
+        // The guard of a killed lab may have removed a file of its nodes since the folder was listed.
+        if (isTaken(join(from, file))) throw error;
+      }
     }
   } catch (error) {
     for (const file of moved) await renameFile(join(to, file), join(from, file));
