@@ -120,8 +120,8 @@ it('a field keeps its keys through a reconnection, and a value that is entered m
 });
 
 it('closing a tab applies the value that was being typed', async () => {
-  await field('to').fill('640');
-  await page.close({ runBeforeUnload: true });
-  page = other.page;
+  // Playwright relays the messages of `page` through that page itself, so its closing could lose the last one.
+  await field('to', other.page).fill('640');
+  await other.page.close({ runBeforeUnload: true });
   await expect.poll(() => field('to').inputValue()).toBe('640');
 });
