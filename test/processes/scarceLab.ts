@@ -20,7 +20,7 @@ const axes = [{ parameter: 'nodes', values: [3, 5] }];
 async function attempt(): Promise<unknown> {
   switch (what) {
     case 'run':
-      return await RunRecorder.create(folder, base, { version: VERSION });
+      return (await RunRecorder.create(folder, base, { version: VERSION })).close();
     case 'sweep':
       return await SweepLog.create(folder, sweepSchema.parse({ base, axes }), VERSION);
     case 'import': {
