@@ -1,6 +1,6 @@
 import { isEpisode } from './pingEpisode';
 
-/** This file finds the outages in several runs of ping, which are episodes as in one long run, and no lasting loss. */
+/** This file finds the outages in runs of ping, which are episodes even at the edge of a run or across several. */
 
 /** Pings that were lost in a row: the positions from `start`, up to but not including `end`. */
 export interface Gap {

@@ -11,7 +11,14 @@ import { inEnglish } from './pingLanguages';
 import { lossInPing, lossInSeries, runsIn, type PingLoss, type PingRun } from './pingLoss';
 import { gapsIn, type Gap } from './pingOutages';
 import { withWorstRuns } from './pingRuns';
-import { inLineOrder, numberedSeriesIn, seriesIn, USUAL_INTERVAL, type NumberedSeries } from './pingSeries';
+import {
+  inLineOrder,
+  isUnanswered,
+  numberedSeriesIn,
+  seriesIn,
+  USUAL_INTERVAL,
+  type NumberedSeries,
+} from './pingSeries';
 import { checkLongestReply, checkReplyCounts } from './pingTotals';
 
 /**
@@ -203,6 +210,12 @@ function answersOfEach(run: PingRun): RunAnswers[] {
   const loss = lossInPing([run]);
   const sent = loss?.sent ?? 0;
   const [only, another] = numbered;
+  // Without sequence numbers, a loss has a place only if all pings were lost, or each has a line.
+  const arePlaced =
+    only === undefined
+      ? loss?.lost === sent ||
+        run.lines.filter((line) => line.ms !== null || isUnanswered(line)).length === sent
+      : another === undefined;
   // Linux numbers its pings from 1, and other systems from 0.
   const gaps =
     only === undefined
@@ -211,7 +224,7 @@ function answersOfEach(run: PingRun): RunAnswers[] {
           sent,
         )
       : gapsOf(only, Math.max(Math.min(only.first, 1), only.last - sent + 1), sent);
-  return [{ valuesMs: timesIn(run.lines), loss, gaps: another === undefined ? gaps : [] }];
+  return [{ valuesMs: timesIn(run.lines), loss, gaps: arePlaced ? gaps : [] }];
 }
 
 /** Converts round-trip loss to one-way loss: a ping succeeds only if both of its packets arrive. */

@@ -46,13 +46,13 @@ const NONE_LOST = { count: 0, of: 1 };
  * out from the others to their host. Loss and round trips are taken separately, so no choice is needed.
  */
 export function withWorstRuns(used: UsedAnswers, hosts: readonly Host[]): UsedAnswers {
-  const repeated = hosts.flatMap(({ host, runs, series }) => {
+  const repeated = hosts.flatMap(({ host, runs }) => {
     const whose = `of ${runs.length}${host === undefined ? '' : ` to ${host}`}`;
-    return runs.length < 2 ? [] : { whose, series, runs: withShortJoined(runs) };
+    return runs.length < 2 ? [] : { whose, runs: withShortJoined(runs) };
   });
   const lossy = repeated.flatMap(({ runs, whose }) => lossiest(runs.map(withoutOutages), whose));
-  const outages = repeated.flatMap(({ runs, series }) => {
-    const pings = longestOutage(runs.map(gapsOf));
+  const outages = hosts.flatMap(({ runs, series }) => {
+    const pings = longestOutage((runs.length < 2 ? runs : withShortJoined(runs)).map(gapsOf));
     const pace =
       series.find(({ timeoutMs }) => timeoutMs !== undefined) ??
       series.find(({ replies }) => replies.length > 0);

@@ -23,6 +23,24 @@ const windows = (times: Times): string[] =>
   );
 const episodeIn = (lines: readonly string[]) => readDelayFile(lines.join('\n'), 'latency').episode;
 
+describe('an outage at the edge of a run', () => {
+  const LOST = Array.from({ length: 30 }, () => null);
+  const SUMMARY = '130 packets transmitted, 100 received, 23% packet loss, time 129000ms';
+
+  it.each([
+    ['start', [...LOST, ...QUIET]],
+    ['end', [...QUIET, ...LOST]],
+  ])('is an episode at its %s', (_, times) => {
+    expect(episodeIn([...unix(times), SUMMARY])).toMatchObject({ lost: 30, pauseMs: 30_000 });
+    expect(episodeIn(windows(times))).toMatchObject({ lost: 30, pauseMs: 120_000 });
+  });
+
+  it('is not made of losses whose place the output does not show', () => {
+    const summary = 'Packets: Sent = 130, Received = 100, Lost = 30 (23% loss),';
+    expect(episodeIn([...windows(QUIET), summary])).toBeUndefined();
+  });
+});
+
 describe('the pause of an episode of pings', () => {
   const TWO_LOST = amid(null, null);
 
