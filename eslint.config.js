@@ -42,6 +42,7 @@ export const folders = {
     'diagnosis',
     'figures',
     'contract',
+    'migrations',
     'pools',
     'blocks',
   ],

@@ -109,7 +109,7 @@ function messagesOf(
   const { roundTripMs } = measured;
   const ownMs = Math.max(0, (roundTripMs ?? 0) / 2 - medianOf(slowestLink(running.settings)));
   const { requestSpreadMs, voteDelaySpreadMs } = measured;
-  // Simulated and older runs record no vote timings. Their round trip is treated as network latency.
+  // Simulated runs record no vote timings. Their round trip is treated as network latency.
   if (requestSpreadMs === undefined || voteDelaySpreadMs === undefined) {
     return { ownLatency: { kind: 'fixed', ms: ownMs }, reaction: NO_DELAY };
   }
@@ -143,7 +143,7 @@ function beyond(ms: number, spreadMs: readonly number[]): Distribution {
 
 /**
  * Returns the duration of a durable write: as stated, otherwise as measured. The whole distribution is
- * used, because the slowest writes dominate when the timeout range is narrow. Older runs record only a median.
+ * used, because the slowest writes dominate when the timeout range is narrow.
  */
 function persistOf(
   { durability, persist, assumed }: ClusterDescription,

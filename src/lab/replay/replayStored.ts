@@ -1,5 +1,5 @@
 import { LabError } from '../../shared/basics/errors';
-import { possibleLeaders } from '../../shared/experiment/participants';
+import { drawnLeaders } from '../../shared/migrations/trials';
 import type { TrialTrace } from '../../shared/results/trace';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -11,11 +11,8 @@ import { replayTrial } from './replayTrial';
 /** Replays a stored trial of a simulated run. Returns null if this version cannot reproduce its row. */
 export function replayStored(simulation: Simulation, written: TrialRecord): TrialTrace | null {
   const { experiment } = simulation;
-  const { cluster, conditions } = experiment;
-  // Up to version 0.3.0, the previous winner was not the leader.
-  const earlierLeaders = electsLeaders(experiment) ? possibleLeaders(cluster.nodes, conditions) : [];
   try {
-    for (const leader of [undefined, ...earlierLeaders]) {
+    for (const leader of [undefined, ...(electsLeaders(experiment) ? drawnLeaders(experiment) : [])]) {
       const trace = replayTrial(simulation, written.trial, leader);
       if (isAsWritten(trace.record, written)) return trace;
     }
@@ -28,7 +25,7 @@ export function replayStored(simulation: Simulation, written: TrialRecord): Tria
 /** The trial fields that a replay must reproduce: all except the run id, which changes when a run is copied. */
 const COMPARED_FIELDS = trialRecordSchema.omit({ runId: true }).keyof().options;
 
-/** Whether a replayed trial matches its stored row. Null columns, such as those newer than the row, are ignored. */
+/** Whether a replayed trial matches its stored row. Empty fields are ignored. */
 function isAsWritten(replayed: TrialRecord, written: TrialRecord): boolean {
   const again = asWritten(replayed);
   return COMPARED_FIELDS.every((field) => written[field] === null || written[field] === again[field]);

@@ -118,8 +118,7 @@ export function runReportOf(
     imported,
     damage,
     file,
-    // Summaries from older versions have no confidence intervals, so fill them in.
-    summary: { downtimeIntervals: { p50: intervals.p50, p99: intervals.p99 }, ...summarised },
+    summary: summarised,
     downtime: {
       ...spreadWithoutTail(sortedMs, trials.length),
       intervals,

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { columnOf, csvRows, VERSION_COLUMN } from '../../shared/basics/csv';
 import { TRAIT_KEYS } from '../../shared/cluster/traits';
-import { withDelayLabels } from '../../shared/delays/distribution';
 import { SPLIT_VOTE_COLUMN, splitVoteOf, type TrialField } from '../../shared/results/trialColumns';
 import { columnsBesides, settingFields } from '../../shared/settings/columns';
 import type { SettingId } from '../../shared/settings/setting';
@@ -56,18 +55,14 @@ export const COMPACT_HEADER = csvRows([[...RELEASED, ...APPENDED.map(({ name }) 
 
 /** Yields the compact CSV rows of the trials that count for a run. @throws LabError `bad-file` */
 export async function* compactRows({ folder, file, repeated }: CountedRun): AsyncGenerator<string> {
-  let latency: string | null = null;
   const end = `${followingFields(settingFields(APPENDED, file))}\r\n`;
   for await (const all of readTrialRows(join(folder, RUN_FILES.trials))) {
     const rows = all.filter(({ trial }) => !repeated.has(trial.trial));
-    if (rows[0] === undefined) continue;
-    // Runs stored by 0.4.0 list every sample of the round trips between sites.
-    latency ??= withDelayLabels(rows[0].trial.latency);
     yield csvRows(
       rows.map(({ trial, settings }) => [
         ...IDS.map((field) => trial[field]),
         splitVoteOf(trial),
-        ...VALUES.map((field) => (field === 'latency' ? latency : trial[field])),
+        ...VALUES.map((field) => trial[field]),
         settings.get(VERSION_COLUMN) ?? measuringVersion(file),
         settings.get(SWEEP_COLUMN) ?? file.sweepId ?? null,
       ]),

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { plural } from '../../shared/basics/format';
 import { canonical } from '../../shared/basics/same';
+import { originalSweepId } from '../../shared/migrations/runFile';
 import { readAbout } from './about';
 import { fewAtOnce } from './fewAtOnce';
 import { RUN_FILES } from './folder';
@@ -73,9 +74,11 @@ async function idsInRows(
       if (row !== undefined) return [row.trial.runId, row.settings.get(SWEEP_COLUMN) ?? file.sweepId];
   }
   if (file.sweepId === undefined) return [file.runId, undefined];
-  // A cell of 0.6.0 or earlier takes its sweep's id from the folder, so only its start shows that it is a copy.
-  const twin = all.find(
-    (other) => other.file.startedAt === file.startedAt && other.file.runId === file.runId,
-  );
-  return [file.runId, (twin?.file ?? file).sweepId];
+  return [
+    file.runId,
+    originalSweepId(
+      file,
+      all.map((run) => run.file),
+    ),
+  ];
 }

@@ -2,14 +2,9 @@ import { createReadStream, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { asClause, count, plural } from '../../shared/basics/format';
-import { KIND_TRAITS, leaderReturns } from '../../shared/experiment/experimentKinds';
+import { migratedSummary } from '../../shared/migrations/summary';
 import type { Damage } from '../../shared/results/runs/run';
-import {
-  lacksUnknownOutcomes,
-  type RunSummary,
-  type TrialStatistics,
-} from '../../shared/results/runStatistics';
-import { nodesDiffer } from '../../shared/results/wins';
+import type { RunSummary } from '../../shared/results/runStatistics';
 import { digestOfRun } from './digestFile';
 import { RUN_FILES } from './folder';
 import type { OpenRun } from './openRun';
@@ -23,13 +18,13 @@ export interface RunState {
 }
 
 /** Cross-checks a run's files for damage. Data lost from one file is recovered from the others where possible. */
-export async function stateOfRun(run: OpenRun): Promise<RunState> {
-  const { folder, file, settings } = run;
-  const { kind, trials: requested, precision } = file.experiment;
-  const stored = await readSummary(folder, kind);
+export async function stateOfRun({ folder, file, settings }: OpenRun): Promise<RunState> {
+  const { trials: requested, precision } = file.experiment;
+  const stored = await readSummary(folder);
   const known = typeof stored === 'string' ? null : stored;
   if (known !== null && (await hasAllTrials(folder, known))) {
-    const summary = await withLeaders(await withUnknownOutcomes(known.summary, folder), run);
+    const recount = async () => (await summaryOfTrials(folder)).summary;
+    const summary = await migratedSummary(known.summary, file.experiment, recount);
     return { summary, damage: damageOf(settings, summary.trials, null) };
   }
   const { summary, problem } = await summaryOfTrials(folder);
@@ -50,29 +45,6 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
       left === 0 ? (known?.summary ?? null) : summary && withStoredFacts(summary, known?.summary ?? null),
     damage: damageOf(settings, left, lost ?? surplus),
   };
-}
-
-/** Counts the split-vote rates from the trials, if the summary was written before they allowed for capped trials. */
-async function withUnknownOutcomes(summary: RunSummary, folder: string): Promise<RunSummary> {
-  if (!lacksUnknownOutcomes(summary)) return summary;
-  const recounted = (await summaryOfTrials(folder)).summary;
-  if (recounted === null) return summary;
-  const ratesOf = ({ splitVoteRate, firstTermSplitRate }: TrialStatistics) => ({
-    splitVoteRate,
-    firstTermSplitRate,
-  });
-  const cleanOnly = { ...summary.cleanOnly, ...ratesOf(recounted.cleanOnly) };
-  return { ...summary, ...ratesOf(recounted), cleanOnly };
-}
-
-/** Counts replaced leaders and winners from the trials, if the summary was written before it had those figures. */
-async function withLeaders(summary: RunSummary, { folder, file }: OpenRun): Promise<RunSummary> {
-  const { kind } = file.experiment;
-  const lacksOldLeader = summary.oldLeader === undefined && leaderReturns(kind);
-  const lacksWins = summary.wins === undefined && KIND_TRAITS[kind].elects && nodesDiffer(file.experiment);
-  if (!lacksOldLeader && !lacksWins) return summary;
-  const { oldLeader, wins } = (await summaryOfTrials(folder)).summary ?? {};
-  return { ...summary, ...(oldLeader && { oldLeader }), ...(wins && { wins }) };
 }
 
 function leftOf(left: number, were: number): string {

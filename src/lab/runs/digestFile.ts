@@ -7,7 +7,8 @@ import { SummaryBuilder, type RunDigest } from '../trial/summary';
 import { isSystemError, RUN_FILES, withoutTrials } from './folder';
 import { parseJson } from './jsonFile';
 import { readTrials } from './readTrials';
-import { lacksUnknownOutcomes, proportionSchema, runSummarySchema } from '../../shared/results/runStatistics';
+import { lacksUnknownOutcomes } from '../../shared/migrations/summary';
+import { proportionSchema, runSummarySchema } from '../../shared/results/runStatistics';
 import { writeWhole } from './wholeFile';
 
 /**

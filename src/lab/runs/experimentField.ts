@@ -3,7 +3,7 @@ import { issuesInWords } from '../../shared/basics/issues';
 import { MAX_RESTORED_SAMPLES, tooMany } from '../../shared/basics/limits';
 import { distributionSchema } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
+import { storedExperimentSchema } from '../../shared/migrations/experiment';
 import { restoreSamples, thinBuckets, thinnedSamplesSchema, thinSamples } from './thinnedDelays';
 
 /** This file writes and reads the `experiment` field of a trials CSV, which is one JSON value. */

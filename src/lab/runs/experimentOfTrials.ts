@@ -5,12 +5,12 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { issuesInWords } from '../../shared/basics/issues';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
 import { MAX_CLIENT_LOAD } from '../../shared/cluster/load';
-import { distributionLabel, parseDistribution, withDelayLabels } from '../../shared/delays/distribution';
-import { formatPlaces, parsePlaces } from '../../shared/delays/placesText';
+import { parseDistribution } from '../../shared/delays/distribution';
+import { parsePlaces } from '../../shared/delays/placesText';
 import { crashOf, experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
-import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
+import { storedExperimentSchema } from '../../shared/migrations/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { columnOf, type CsvValue } from '../../shared/basics/csv';
@@ -19,7 +19,6 @@ import { SETTINGS } from '../../shared/settings/settings';
 import { experimentSetup } from '../trial/trialContext';
 import { withAppendedSettings } from './appendedSettings';
 import { experimentInField, type ExperimentCopy } from './experimentField';
-import { joinedParts } from './experimentParts';
 import type { SettingFields } from './rowsOfRun';
 import { APPENDED_COLUMNS, INNER_COLUMNS } from './settingColumns';
 import { asWritten, plainValue, type TrialRow } from './trialsCsv';
@@ -43,16 +42,15 @@ export interface RecoveredExperiment extends ExperimentCopy {
 }
 
 /**
- * Recovers the experiment of a trials CSV from its `experiment` column. Uses the other columns if that field, or a
- * part of it, is missing.
+ * Recovers the experiment of a trials CSV from its `experiment` column. Uses the other columns if that field is
+ * missing.
  *
  * @throws LabError `bad-file` if the experiment is invalid or the columns contradict each other
  */
 export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
   const { fields, name, trials } = file;
   const json = fields.get('experiment');
-  const text = joinedParts(fields);
-  if (json === undefined || text === null) return fromColumns(file);
+  if (json === undefined) return fromColumns(file);
   const refuse = (why: string): LabError =>
     new LabError(
       'bad-file',
@@ -60,7 +58,7 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
     );
   let written: unknown;
   try {
-    written = parseLimitedJson(text, `Line ${json.line}, column experiment`);
+    written = parseLimitedJson(json.text, `Line ${json.line}, column experiment`);
   } catch (error) {
     if (error instanceof LimitError) throw error;
     throw refuse('this is not valid JSON; a spreadsheet may have truncated it');
@@ -76,7 +74,9 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
 /** Returns the experiment in the `experiment` field of a trials CSV, or null if that is missing or invalid. */
 export function storedExperiment(fields: SettingFields): Experiment | null {
   try {
-    const copy = experimentInField(parseLimitedJson(joinedParts(fields) ?? '', 'column experiment'));
+    const copy = experimentInField(
+      parseLimitedJson(fields.get('experiment')?.text ?? '', 'column experiment'),
+    );
     return 'problem' in copy ? null : copy.experiment;
   } catch {
     // `experimentOfTrials` reports the cause, with its line.
@@ -91,12 +91,9 @@ function contradictionOf({ experiment, thinned }: ExperimentCopy, file: TrialsFi
   const { cluster, seed, engine, kind } = experiment;
   const crashMode = crashOf(experiment);
   const { latencyLabel } = experimentSetup(experiment);
-  // Up to 0.4.0, the column listed every sample of the round trips between sites.
-  const inFull = cluster.places && `${distributionLabel(cluster.latency)} ${formatPlaces(cluster.places)}`;
   // Thinning can move the median of a histogram.
-  const isAlike =
-    thinned === true && withoutMedians(withDelayLabels(first.latency)) === withoutMedians(latencyLabel);
-  const latency = first.latency === inFull || isAlike ? first.latency : latencyLabel;
+  const isAlike = thinned === true && withoutMedians(first.latency) === withoutMedians(latencyLabel);
+  const latency = isAlike ? first.latency : latencyLabel;
   const expected = asWritten({ ...first, ...cluster, latency, seed, crashMode, engine, kind });
   const differing = [
     ...SAME_IN_A_RUN.map((field) => ({

@@ -123,7 +123,7 @@ async function withGivenName({ folder, file }: OpenRun): Promise<RunSettings> {
 
 const EXPORTED_TERMS_HEADER = `${TERMS_HEADER.trimEnd()}${followingFields(SETTING_COLUMNS.map(({ name }) => name))}\r\n`;
 
-/** Streams the rows of a terms.csv with the run's settings. Those stored by 0.6.0 or earlier lack safe decimals. */
+/** Streams the rows of a terms.csv with the run's settings and safe decimals. */
 async function* termRows(path: string, run: Tested): AsyncGenerator<string> {
   const end = `${followingFields(settingFields(SETTING_COLUMNS, run))}\r\n`;
   let isFirst = true;

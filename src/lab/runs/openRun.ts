@@ -4,9 +4,9 @@ import type { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { withSweepId, withUnknownSettings } from '../../shared/migrations/runFile';
 import { systemCodeOf } from '../basics/inputFile';
 import { digestOfRun } from './digestFile';
-import { joinedParts } from './experimentParts';
 import { experimentOfTrials, type RecoveredExperiment } from './experimentOfTrials';
 import { CELLS_FOLDER, isCellId, isResultId, nameIn, noSuchRun, RUN_FILES, runFolderOf } from './folder';
 import { readJson } from './jsonFile';
@@ -40,14 +40,12 @@ export async function openRun(
 ): Promise<OpenRun> {
   const folder = runFolderOf(runsFolder, runId);
   const file = await readJson(join(folder, RUN_FILES.experiment), schema);
-  const sweep = sweepOfCell(runsFolder, runId);
-  if (typeof file !== 'string')
-    return {
-      runId,
-      folder,
-      file: await withUnknownSettings(folder, { ...sweep, ...file }),
-      settings: 'whole',
-    };
+  const sweepId = sweepOfCell(runsFolder, runId);
+  if (typeof file !== 'string') {
+    const isImported = async () => (await readAbout(folder)).imported !== null;
+    const known = await withUnknownSettings(file, SETTINGS_NOT_IN_RECORDS, isImported);
+    return { runId, folder, file: withSweepId(known, sweepId), settings: 'whole' };
+  }
   const startedAt = await startOf(folder, runId);
   if (startedAt === null) throw noSuchRun(runsFolder, runId);
   const left = await experimentLeft(folder, runId);
@@ -56,24 +54,17 @@ export async function openRun(
   return {
     runId,
     folder,
-    file: { ...UNKNOWN_RECORD, runId, startedAt, ...fieldsOf(recovered.experiment), ...recovered, ...sweep },
+    file: { ...UNKNOWN_RECORD, runId, startedAt, ...fieldsOf(recovered.experiment), ...recovered, sweepId },
     settings: left === null ? 'lost' : 'rebuilt',
   };
 }
 
-/** Finds a cell's sweep by its folder, since the cells of 0.6.0 and earlier do not record it. */
-function sweepOfCell(runsFolder: string, runId: string): Pick<ExperimentFile, 'sweepId'> {
+/** Returns the name of the sweep folder in which a cell lies, or undefined for any other run. */
+function sweepOfCell(runsFolder: string, runId: string): string | undefined {
   const parent = resolve(runsFolder);
   return isCellId(runId) && basename(parent) === CELLS_FOLDER
-    ? { sweepId: plainLine(basename(dirname(parent))) }
-    : {};
-}
-
-/** Fills in `unknownSettings` for an imported run without that field, whose CSV had no setting columns. */
-async function withUnknownSettings(folder: string, file: ExperimentFile): Promise<ExperimentFile> {
-  if (file.unknownSettings !== undefined) return file;
-  const { imported } = await readAbout(folder);
-  return imported === null ? file : { ...file, unknownSettings: SETTINGS_NOT_IN_RECORDS };
+    ? plainLine(basename(dirname(parent)))
+    : undefined;
 }
 
 /** Placeholder versions and host for a run whose experiment.json is lost. */
@@ -118,7 +109,7 @@ async function leadingRows(path: string): Promise<RowsOfRun | null> {
     for (const row of rows) {
       run ??= new RowsOfRun(row);
       run.add(row);
-      if (joinedParts(run.fields)) return run;
+      if (run.fields.has('experiment')) return run;
     }
   }
   return run;

@@ -27,8 +27,8 @@ export async function poolDistinct(runs: readonly CountedRun[]): Promise<PooledT
 /** Returns the total number of unfinished trials, or null if none of the runs was interrupted. */
 async function unfinishedOf(runs: readonly OpenRun[]): Promise<number | null> {
   let total: number | null = null;
-  for (const { folder, file } of runs) {
-    const stored = await readSummary(folder, file.experiment.kind);
+  for (const { folder } of runs) {
+    const stored = await readSummary(folder);
     if (typeof stored !== 'string' && stored.summary.unfinished !== undefined)
       total = (total ?? 0) + stored.summary.unfinished;
   }

@@ -1,8 +1,7 @@
 import { columnOf, VERSION_COLUMN } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
-import { withDelayLabels } from '../../shared/delays/distribution';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
-import { partName } from './experimentParts';
+import { partName, withJoinedExperiment } from '../../shared/migrations/experimentParts';
 import { DEFAULT_CONDITIONS_LABEL } from './settingColumns';
 import { plainValue, type TrialRow } from './trialsCsv';
 
@@ -17,7 +16,6 @@ export class RowsOfRun {
   readonly #fields = new Map<string, { text: string; line: number }>();
   readonly #seen = new Set<number>();
   #lastSettings: TrialRow['settings'] | null = null;
-  #latencyLabel: string | null = null;
   #requestedTrials = 0;
 
   /** @param first the row with which the others are compared. It must be added like them. */
@@ -26,7 +24,7 @@ export class RowsOfRun {
   }
 
   get fields(): SettingFields {
-    return this.#fields;
+    return withJoinedExperiment(this.#fields);
   }
 
   /** Lower bound on the number of trials requested, since the file may lack rows. */
@@ -53,13 +51,7 @@ export class RowsOfRun {
 
   #requireSameCluster({ trial, line }: TrialRow): void {
     const first = this.first.trial;
-    // A cell of a sweep that 0.4.0 began lists the samples of its round trips in early rows, and their labels later.
-    const isSameLatency =
-      trial.latency === first.latency ||
-      withDelayLabels(trial.latency) === (this.#latencyLabel ??= withDelayLabels(first.latency));
-    const other = SAME_IN_A_RUN.find((field) =>
-      field === 'latency' ? !isSameLatency : trial[field] !== first[field],
-    );
+    const other = SAME_IN_A_RUN.find((field) => trial[field] !== first[field]);
     if (other === undefined) return;
     throw new LabError(
       'bad-file',

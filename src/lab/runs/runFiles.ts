@@ -1,7 +1,7 @@
 import { arch, cpus, platform, release, totalmem } from 'node:os';
 import { z } from 'zod';
 import { plainLine } from '../../shared/basics/plainLine';
-import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
+import { storedExperimentSchema } from '../../shared/migrations/experiment';
 import type { Origin } from '../../shared/results/runs/run';
 import { plural } from '../../shared/basics/format';
 import type { Experiment } from '../../shared/experiment/experiment';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { cached } from '../../shared/basics/cache';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { experimentFields, seedSchema } from '../../shared/experiment/fields';
-import { storedExperimentSchema } from '../../shared/experiment/storedExperiment';
+import { storedExperimentSchema } from '../../shared/migrations/experiment';
 import type { RunHead, RunInfo } from '../../shared/results/runs/run';
 import { titleOfRun } from '../../shared/results/runs/title';
 import { inSlices } from '../basics/inSlices';

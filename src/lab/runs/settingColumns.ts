@@ -25,7 +25,7 @@ export const INNER_COLUMNS = [
   ...['lease_reads', 'key_skew', 'outage_ms', 'trial_cap_ms'],
 ].flatMap((name) => SETTING_COLUMNS.filter((column) => column.name === name));
 
-/** All other settings that a trial's record lacks. They end each row, so that older columns keep their positions. */
+/** All other settings that a trial's record lacks. They end each row, so that no released column moves. */
 export const APPENDED_COLUMNS = columnsBesides([...TRIAL_COLUMNS, ...INNER_COLUMNS].map(({ name }) => name));
 
 /** Setting columns that trials.csv and cells.csv repeat in every row, other than `APPENDED_COLUMNS`. */

@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { VERSION_COLUMN } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import { tooMany } from '../../shared/basics/limits';
-import { withDelayLabels } from '../../shared/delays/distribution';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import { MAX_CELLS } from '../../shared/sweep/values';
 import { SummaryBuilder } from '../trial/summary';
@@ -98,9 +97,9 @@ function runKeyOf({ trial, settings }: TrialRow): string {
   if (!isCellId(trial.runId)) return trial.runId.trim();
   const sweepId = settings.get(SWEEP_COLUMN);
   if (sweepId !== undefined) return `${sweepId}/${trial.runId}`;
-  // Up to 0.6.0, rows did not name their sweep, so only seed and settings tell the cells of two sweeps apart.
+  // Without that column, only seed and settings tell the cells of two sweeps apart.
   return [
-    ...SAME_IN_A_RUN.map((field) => (field === 'latency' ? withDelayLabels(trial.latency) : trial[field])),
+    ...SAME_IN_A_RUN.map((field) => trial[field]),
     ...INNER_COLUMNS.map(({ name }) => settings.get(name)),
   ].join();
 }

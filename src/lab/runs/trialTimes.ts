@@ -1,5 +1,6 @@
 import { columnOf } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
+import { PAST_CAP_MS } from '../../shared/migrations/trials';
 import type { TrialField } from '../../shared/results/trialColumns';
 import { toMicroseconds } from './csvLines';
 import type { TrialRow } from './trialsCsv';
@@ -8,8 +9,6 @@ import type { TrialRow } from './trialsCsv';
 
 /** The error of a difference of times that were all rounded to whole ms. */
 const ROUNDING_MS = 1.5;
-/** Earlier versions counted a recovery after the cap if they saw it before the cap's own timer fired. */
-const PAST_CAP_MS = 1000;
 
 /** Pairs of times of which the first cannot exceed the second. */
 const ASCENDING = [

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { columnOf, csvRows, textOfCsv, type CsvValue } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
+import { withLatencyLabel } from '../../shared/migrations/trials';
 import {
   SPLIT_VOTE_COLUMN,
   TRIAL_COLUMNS,
@@ -49,7 +50,7 @@ export function asWritten(trial: TrialRecord): TrialRecord {
 
 const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
 
-/** Index of the first setting column in trials.csv. Newer trial columns follow the settings, so no column moves. */
+/** Index of the first setting column in trials.csv. Further trial columns follow the settings. */
 export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
 export const TRIALS_COLUMN_NAMES = [
   ...RECORD_COLUMN_NAMES.toSpliced(SETTINGS_FROM_COLUMN, 0, ...SETTING_COLUMN_NAMES),
@@ -218,7 +219,8 @@ function placesIn(header: readonly string[]): (TrialColumn | undefined)[] {
 }
 
 /** Parses a CSV field by its column's type. Invalid input is returned as text, for the schema to reject. */
-function valueIn({ holds, mayBeEmpty }: TrialColumn, text: string): unknown {
+function valueIn({ field, holds, mayBeEmpty }: TrialColumn, text: string): unknown {
+  if (field === 'latency') return withLatencyLabel(textOfCsv(text));
   if (holds === 'text' || holds === 'word') {
     const written = holds === 'word' ? text.trim() : text;
     return written === '' && mayBeEmpty ? null : textOfCsv(written);

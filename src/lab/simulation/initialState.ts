@@ -99,7 +99,7 @@ function heartbeatsUntilSteady(
   const loses = loss > 0 || environment.lossBursts !== null;
   const [shortestMs = Infinity] = ranges.map(({ minMs }) => minMs).sort((a, b) => a - b);
   const [silenceMs = 0] = ranges.map(({ maxMs }) => maxMs).sort((a, b) => a - b);
-  // The cluster's maximum is a floor, so that a seed keeps giving the trials that it gave in earlier releases.
+  // The cluster's maximum is a floor. Without it, the seeds of stored trials would give other draws on replay.
   const lostInRow = loses ? Math.ceil(Math.max(electionTimeoutMaxMs, silenceMs) / heartbeatMs) : 0;
   return Math.max(onTheirWay + lostInRow, heartbeatMs >= shortestMs ? 1 : 0);
 }

@@ -68,7 +68,7 @@ export class TrialSimulator {
   readonly #setup: ExperimentSetup;
   readonly #timings: readonly Timing[];
   readonly #delays: SimulatedDelays;
-  /** Whether trials skip a random number. Version 0.3.0 drew the leader with it, and its trials must still replay. */
+  /** Whether trials skip a random number. A stored trial replays only while its seed gives the same draws. */
   readonly #skipsDraw: boolean;
   /** Cached initial states, indexed by the leader's node id. */
   readonly #initialStates: (InitialState | undefined)[] = [];

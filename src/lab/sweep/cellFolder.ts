@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import { storedSize } from '../basics/inputFile';
 import { removePath } from '../../node/storage/busyFiles';
-import { withSafeDecimals } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -104,7 +103,7 @@ export class CellFolder {
 
   /**
    * Reads the stored trials after a stop or crash, and prepares the files for appending: truncates partial writes and
-   * adds the columns missing from files of earlier versions.
+   * adds missing columns.
    *
    * @param onRepair called with a message if duplicate trials were moved to a backup
    * @throws LabError `bad-file` if the trials are not numbered from 0 without gaps
@@ -125,15 +124,13 @@ export class CellFolder {
       this.#writer = new TrialWriter({ ...settings, first: settings.later });
     }
     const terms = termsBefore(trials.length, (await this.#text('terms')) ?? '');
-    const upgraded = withSafeDecimals(terms);
-    if (upgraded === terms) await this.#cut('terms', terms, TERMS_HEADER);
-    else await writeWhole(this.#of('terms'), upgraded);
+    await this.#cut('terms', terms, TERMS_HEADER);
     return trials;
   }
 
   /**
-   * Backs up the cell and truncates it before the first duplicated trial. Version 0.1.0 let two processes append to one
-   * sweep, and terms and traces do not record which process wrote them.
+   * Backs up the cell and truncates it before the first duplicated trial. Duplicates mean that two processes
+   * appended to it, and terms and traces do not record which process wrote them.
    */
   async #setDuplicatesAside(text: string, trials: readonly TrialRecord[]): Promise<string> {
     if (trials.every(({ trial }, i) => trial > (trials[i - 1]?.trial ?? -1))) {

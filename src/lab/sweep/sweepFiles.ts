@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { measuredStallsSchema } from '../../shared/delays/measuredStalls';
-import { withStatedDisk } from '../../shared/experiment/storedExperiment';
-import { sweepSchema, type Sweep } from '../../shared/sweep/sweep';
+import { storedSweepSchema } from '../../shared/migrations/sweep';
+import type { Sweep } from '../../shared/sweep/sweep';
 import { isFolderName, SWEEP_FILES } from '../runs/folder';
 import { isResult } from '../runs/recognise';
 import { readJson } from '../runs/jsonFile';
@@ -30,7 +30,7 @@ const sweepFileSchema = z.object({
   name: z.string().transform(plainLine),
   /** UTC, ISO 8601. */
   startedAt: z.iso.datetime(),
-  sweep: sweepSchema.transform((sweep) => ({ ...sweep, base: withStatedDisk(sweep.base) })),
+  sweep: storedSweepSchema,
   ...recordedOnShape,
 });
 export type SweepFile = z.infer<typeof sweepFileSchema>;

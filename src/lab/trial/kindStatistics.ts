@@ -108,7 +108,7 @@ export class OldLeaderTally {
 export class ClientTally {
   readonly #downtimesMs = new SortedSamples();
   readonly #latenciesMs = new CommitLatencies();
-  /** False if any trial recorded only latency quantiles, as old runs did. Quantiles cannot be pooled. */
+  /** False if a trial's row has latency quantiles without their histogram. Quantiles cannot be pooled. */
   #knowsLatencies = true;
   /** Number of trials with no client downtime value, because clients were not served again or there were none. */
   #unserved = 0;

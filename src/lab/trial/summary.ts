@@ -101,7 +101,7 @@ class TrialTally {
     const capped = this.#capped;
     const recovered = this.#trials - capped;
     const n = this.#electing;
-    // With capped trials, even 0 unknown outcomes are stored: `lacksUnknownOutcomes` recognises old summaries by the key.
+    // With capped trials, even 0 unknown outcomes are stored, or `lacksUnknownOutcomes` would have them counted again.
     const rateOf = (successes: number, unknown: number): Proportion =>
       proportionOf({ successes, n, ...(capped > 0 && n > 0 && { unknown }) });
     return {
@@ -129,7 +129,7 @@ export class SummaryBuilder {
   readonly #clean = new TrialTally();
   readonly #rates = new RateLine();
   readonly #sample = new TrialSample();
-  /** Total number of trial retries. Undefined if no trial records retries, as in old runs. */
+  /** Total number of trial retries. Undefined if the trials' CSV lacks that column. */
   #startedOver: number | undefined;
   readonly #addedDelay = new BoundedMean();
   readonly #skipped = new SkippedFaultTally();

@@ -158,11 +158,7 @@ export function quantileRow(name: string, downtimeMs: DowntimeQuantiles): string
   return [name, ...DOWNTIME_QUANTILES.map((quantile) => decimal(downtimeMs[quantile]))];
 }
 
-function downtimeTable({
-  summary,
-  agreement,
-  intervals = summary.downtimeIntervals ?? {},
-}: RunResult): Block {
+function downtimeTable({ summary, agreement, intervals = summary.downtimeIntervals }: RunResult): Block {
   const { trials, clean, cleanOnly, clients } = summary;
   const bounds = DOWNTIME_QUANTILES.map((name): Value => {
     const interval = intervals[name];

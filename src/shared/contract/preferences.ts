@@ -3,7 +3,6 @@ import { clusterSettingsSchema, editsSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { distributionSchema } from '../delays/distribution';
 import { episodeSchema } from '../delays/pingEpisode';
-import { withStatedDisk } from '../experiment/storedExperiment';
 import { pingLossesSchema } from '../sweep/pingLosses';
 import { placesSchema } from '../delays/places';
 import { experimentSchema } from '../experiment/experiment';
@@ -30,16 +29,14 @@ const amount = z.number().min(0);
 const trials = z.int().min(1).max(MAX_TRIALS);
 const PRECISIONS = ['split', 'p50', 'p99'] as const;
 
-const sweepFormSchema = z.object({
+export const sweepFormSchema = z.object({
   name: z.string(),
-  base: z
-    .object({
-      ...experimentSchema.in.shape,
-      name: z.string(),
-      trials,
-      cluster: z.object(clusterSettingsSchema.shape),
-    })
-    .transform(withStatedDisk),
+  base: z.object({
+    ...experimentSchema.in.shape,
+    name: z.string(),
+    trials,
+    cluster: z.object(clusterSettingsSchema.shape),
+  }),
   axes: z.array(z.object({ key: z.int(), parameter: z.enum(SETTING_IDS), text: z.string() })).readonly(),
   stop: z.object({
     rule: z.enum(['trials', 'precision']),
@@ -64,21 +61,21 @@ const delayFileSchema = z.object({
   episode: episodeSchema.optional(),
 });
 
-const advisorSchema = z.object({
-  /** The system selected in the advisor. Null or undefined if the user has not chosen one yet. */
-  system: z.union([systemIdSchema, z.literal('own')]).nullish(),
-  /** The goals that the user set explicitly. Defaults to the goals that differ from their default values. */
-  statedGoals: z.array(z.enum(FAILOVER_GOALS)).optional(),
-  observed: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
+export const advisorSchema = z.object({
+  /** The system selected in the advisor. Null if the user has not chosen one yet. */
+  system: z.union([systemIdSchema, z.literal('own')]).nullable(),
+  /** The goals that the user set explicitly. */
+  statedGoals: z.array(z.enum(FAILOVER_GOALS)),
+  observed: z.partialRecord(systemIdSchema, amount.nullable()),
   /** Per system, the period in which `observed` was counted, ms. Null if the rate was typed, and so counts as exact. */
-  observedForMs: z.partialRecord(systemIdSchema, z.number().positive().nullable()).optional(),
+  observedForMs: z.partialRecord(systemIdSchema, z.number().positive().nullable()),
   /** Per system, the longest stall that a setting must survive. */
-  pausesMs: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
+  pausesMs: z.partialRecord(systemIdSchema, amount.nullable()),
   /** Per system, the logged counts and cause of the stall in `pausesMs`. Null if that stall was typed. */
-  loggedPauses: z.partialRecord(systemIdSchema, loggedPausesSchema.nullable()).optional(),
+  loggedPauses: z.partialRecord(systemIdSchema, loggedPausesSchema.nullable()),
   goal: adviceGoalSchema,
   /** If true, the cluster on Live takes the place of `form`. */
-  followsLive: z.boolean().optional(),
+  followsLive: z.boolean(),
   form: z.object({
     nodes: adviceEnvironmentSchema.shape.nodes,
     places: z.nullable(placesSchema),
@@ -116,7 +113,7 @@ const measurementSchema = z.object({
   halfWidth: amount,
   halfWidthMs: amount,
   crash: crashModeSchema,
-  /** Whether to measure in fast mode. Missing from preferences stored by version 0.1.0. */
+  /** `withFastMode` in `migrations/settings.ts` gives this and `flush` their defaults. */
   fast: z.boolean().optional(),
   flush: z.boolean().optional(),
   outageMs: amount,

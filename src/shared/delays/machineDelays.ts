@@ -7,14 +7,14 @@ export interface MachineDelays {
   /** 99th percentile of the round-trip time. Set only for the live cluster; null with too few samples. */
   readonly roundTripP99Ms?: number | null;
   readonly persistMs: number | null;
-  /** Evenly spaced quantiles of durable write times, ms, ascending. Undefined in old runs. */
+  /** Evenly spaced quantiles of durable write times, ms, ascending. Undefined in a simulation. */
   readonly persistSpreadMs?: readonly number[] | undefined;
   /** Evenly spaced quantiles of the time from the Raft core's decision to send RequestVote until the OS has it, ms. */
   readonly requestSpreadMs?: readonly number[] | undefined;
   /**
    * Evenly spaced quantiles of the time from the end of the link delay until a RequestVote or its reply is handled, ms.
    * Processes are awake during an election, so this is less than half a heartbeat's round trip. Empty with too few
-   * votes; undefined in old runs.
+   * votes; undefined in a simulation.
    */
   readonly voteDelaySpreadMs?: readonly number[] | undefined;
   /** Measured leader stalls. Set only for the live cluster's built-in nodes, once a heartbeat has been timed. */

@@ -64,33 +64,23 @@ export function trialWaits({ cluster, conditions }: Experiment): {
   };
 }
 
-/** Returns the factor that the lab chooses for an experiment's settings. */
-export function usualStretch(experiment: Experiment): number {
-  return factorFor(experiment, () => electionMs(experiment, awaitedTimeoutMs(experiment)));
-}
+const awaitedElectionMs = (experiment: Experiment): number =>
+  electionMs(experiment, awaitedTimeoutMs(experiment));
 
 /**
- * Returns the factor of a cell in a sweep of 0.5.0 or 0.6.0, whose file says only `auto`. That factor follows the first
- * timeout even if elections await a later one.
+ * Returns the factor that the lab chooses: the smallest whole one at which a vote request lasts `ENOUGH_ABSORBED_MS`,
+ * unless the trial's length or `MAX_STRETCH` allows only less. A trial of 250 ms allows 6, and one of a second 3.
  */
-export function unrecordedStretch(experiment: Experiment): number {
-  return factorFor(experiment, () => electionMs(experiment));
-}
-
-/**
- * Returns the smallest whole factor at which a vote request lasts `ENOUGH_ABSORBED_MS`, unless the trial's length or
- * `MAX_STRETCH` allows only less. A trial of 250 ms allows a factor of 6, and one of a second allows 3.
- */
-function factorFor(experiment: Experiment, electedMs: () => number): number {
+export function usualStretch(experiment: Experiment, electedMs = awaitedElectionMs): number {
   if (experiment.fast !== true || whyNotStretched(experiment) !== null) return 1;
   const { faultMs, commandMs } = trialWaits(experiment);
   const needed = Math.ceil(ENOUGH_ABSORBED_MS / absorbableMs(experiment));
-  const trialMs = Math.max(faultMs + electedMs(), commandMs / 2);
+  const trialMs = Math.max(faultMs + electedMs(experiment), commandMs / 2);
   const bearable = Math.floor(Math.sqrt(BEARABLE_MS / trialMs));
   return Math.max(1, Math.min(MAX_STRETCH, needed, bearable));
 }
 
-/** Returns the stretch with which an experiment runs. Results stored without one ran in real time. */
+/** Returns the stretch with which an experiment runs. Without one, it runs in real time. */
 export function stretchOf(experiment: Experiment): Stretch {
   const { stretch } = experiment;
   return new Stretch(stretch === 'auto' ? usualStretch(experiment) : (stretch ?? 1));

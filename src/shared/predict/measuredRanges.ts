@@ -72,7 +72,7 @@ export function measuredFigures(
   { capped, splitVoteRate, downtimeMs, downtimeIntervals }: RangeFigures,
   target: number | null,
 ): Pick<JudgedRange, 'splits' | 'p50Ms' | 'p99' | 'lacksTarget'> {
-  const bounds = downtimeIntervals?.p99;
+  const bounds = downtimeIntervals.p99;
   const isBeyondCap = capped > 0 && bounds?.low === null;
   return {
     // With many unknown outcomes the rate has no value, and its wide interval keeps the range from winning on it.
@@ -126,7 +126,7 @@ export function isP99Uncertain({
 }: Pick<RangeFigures, 'downtimeIntervals'> & {
   readonly downtimeMs: { readonly p99: number | null };
 }): boolean {
-  const { low, high } = downtimeIntervals?.p99 ?? {};
+  const { low, high } = downtimeIntervals.p99;
   return p99 !== null && ((high ?? Infinity) > SAME_P99 * p99 || SAME_P99 * (low ?? 0) < p99);
 }
 

@@ -262,7 +262,7 @@ export const METRICS: readonly Metric[] = TABLE;
 
 function ofQuantile({ downtimeMs, downtimeIntervals }: RunSummary, which: 'p50' | 'p99'): Reading | null {
   const value = downtimeMs[which];
-  return value === null ? null : { value, low: null, high: null, ...downtimeIntervals?.[which] };
+  return value === null ? null : { value, ...downtimeIntervals[which] };
 }
 
 function spuriousDetails({ spurious }: RunSummary): Detail[] {

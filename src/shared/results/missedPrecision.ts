@@ -8,8 +8,6 @@ import { countsOf, halfWidthOf, isTooUncertain, trialsForPrecision, wantedHalfWi
 export function missedPrecisionInWords(precision: Precision | null, summary: RunSummary): string | null {
   if (precision === null || summary.trials === 0) return null;
   const isRate = 'halfWidth' in precision;
-  // Older summaries have no confidence intervals for downtime.
-  if (!isRate && summary.downtimeIntervals === undefined) return null;
   const counted = countsOf(summary);
   const reached = halfWidthOf(precision, counted);
   if (reached <= wantedHalfWidth(precision)) return null;

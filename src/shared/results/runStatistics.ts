@@ -74,9 +74,7 @@ const runSafetySchema = z.object({
   violations: z.array(z.object({ property: propertySchema, text: z.string(), trace: z.string() })).readonly(),
 });
 
-/**
- * Schema of summary.json: statistics of all trials, and of the clean trials alone. Older files lack the optional keys.
- */
+/** Schema of summary.json: statistics of all trials, and of the clean trials alone. */
 export const runSummarySchema = z.object({
   ...statisticsShape,
   clean: z.int(),
@@ -103,7 +101,7 @@ export const runSummarySchema = z.object({
     .optional(),
   /** Mean of the trials' `addedDelayMs`, with outliers clamped. Undefined if no trial has a value. */
   addedDelayMs: z.number().optional(),
-  downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }).optional(),
+  downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }),
   /** Path of the run's folder, or null until it has one. */
   runFolder: z.string().nullable(),
   /** Delays measured on the machine. Like `safety`, present only after a run on real nodes has ended. */
@@ -144,11 +142,6 @@ export interface RunSummary extends Readonly<z.infer<typeof runSummarySchema>> {
   readonly stallsObservedMs?: number;
   /** Set if that rate rests on stalls that the user stated. */
   readonly areStallsStated?: true;
-}
-
-/** Whether a stored summary counts capped trials as "no split vote", as versions up to 0.3.0 did. */
-export function lacksUnknownOutcomes({ capped, splitVoteRate }: TrialStatistics): boolean {
-  return capped > 0 && splitVoteRate.n > 0 && splitVoteRate.unknown === undefined;
 }
 
 /** Returns a sentence on how many trial attempts were invalidated and retried, or null if none were. */

@@ -9,8 +9,8 @@ export interface TrialCounts {
   readonly splits: number;
   /** Number of trials that were capped before a split vote was seen. Defaults to 0. */
   readonly unknown?: number | undefined;
-  /** Returns the 95% confidence interval of a downtime quantile, ms, or null if it was not recorded. */
-  readonly interval: (quantile: keyof DowntimeIntervals) => QuantileInterval | null;
+  /** Returns the 95% confidence interval of a downtime quantile, ms. */
+  readonly interval: (quantile: keyof DowntimeIntervals) => QuantileInterval;
 }
 
 export function stopRuleOf({ trials, precision }: Pick<Experiment, 'trials' | 'precision'>): StopRule {
@@ -33,7 +33,7 @@ export function countsOf({ trials, splitVoteRate, downtimeIntervals }: RunSummar
     trials,
     splits: splitVoteRate.successes,
     unknown: splitVoteRate.unknown,
-    interval: (quantile) => downtimeIntervals?.[quantile] ?? null,
+    interval: (quantile) => downtimeIntervals[quantile],
   };
 }
 
@@ -76,9 +76,8 @@ export function trialsForPrecision(precision: Precision, counted: TrialCounts): 
 /** Returns the confidence interval's current half-width (fraction or ms), or Infinity if it is unbounded. */
 export function halfWidthOf(precision: Precision, counted: TrialCounts): number {
   const { splits: successes, trials: n, unknown, interval } = counted;
-  const bounds =
+  const { low, high } =
     'halfWidth' in precision ? proportionOf({ successes, n, unknown }) : interval(precision.downtime);
-  const { low = null, high = null } = bounds ?? {};
   return low === null || high === null ? Infinity : (high - low) / 2;
 }
 

@@ -8,12 +8,12 @@ import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
 
 /**
  * This file defines the trials.csv columns that come from a trial's record; `lab/runs/settingColumns.ts` defines the
- * rest. A new column needs a default for older runs, a value in `lab/trial/finishedTrial.ts` and a position in
+ * rest. A new column needs a default for files without it, a value in `lab/trial/finishedTrial.ts` and a position in
  * `lab/runs/trialWriter.ts`. docs/files.md describes each column.
  */
 
 const ms = z.number();
-/** A count that is null if the experiment kind does not measure it, and in runs older than the column. */
+/** A count that is null if the experiment kind does not measure it, or if the file lacks the column. */
 const countIfMeasured = z.int().nullable().default(null);
 const msIfMeasured = ms.nullable().default(null);
 
@@ -98,7 +98,6 @@ export const trialRecordSchema = z.object({
   outcome: outcomeKindSchema,
   /** Whether the trial's first term with a candidate ended in a split vote. */
   firstTermSplit: z.boolean(),
-  /** Runs recorded before this column existed used real processes. */
   engine: engineSchema.default('processes'),
   kind: experimentKindSchema.default('leader-crash'),
   ...measuredByKind,

@@ -4,7 +4,7 @@ import { issueInWords } from '../basics/issues';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { EXPERIMENT_KINDS, type ExperimentKind } from '../experiment/experimentKinds';
 import type { StopRule } from '../experiment/precision';
-import { unrecordedStretch } from '../experiment/stretching';
+import { usualStretch } from '../experiment/stretching';
 import type { SweepAxis } from './axis';
 import { withPingLoss, type PingLosses } from './pingLosses';
 import { SETTING_IDS, SETTINGS } from '../settings/settings';
@@ -103,7 +103,7 @@ export function cellOf(
   if (parsed.success) {
     const { data } = parsed;
     if (base.stretch !== 'auto') return { experiment: data };
-    return { experiment: { ...data, stretch: sweep.cellStretches?.[cell] ?? unrecordedStretch(data) } };
+    return { experiment: { ...data, stretch: sweep.cellStretches?.[cell] ?? usualStretch(data) } };
   }
   const why = parsed.error.issues.map(whyNot).join('; ');
   return { illegal: `The cell with ${where} is invalid: ${why}` };

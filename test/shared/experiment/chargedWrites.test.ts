@@ -4,7 +4,7 @@ import { formatDistribution } from '../../../src/shared/delays/distribution';
 import { durabilityOf, withFast } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { statementOf } from '../../../src/shared/experiment/liveSettings';
-import { storedExperimentSchema } from '../../../src/shared/experiment/storedExperiment';
+import { storedExperimentSchema } from '../../../src/shared/migrations/experiment';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';

@@ -4,7 +4,7 @@ import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { poolsOf, wayOf } from '../../../src/shared/pools/pool';
 import { CAPPED, trialWith } from '../../lab/trial/trials';
-import { storedExperimentSchema } from '../../../src/shared/experiment/storedExperiment';
+import { storedExperimentSchema } from '../../../src/shared/migrations/experiment';
 
 function resultWith(seed: number, trialCapMs: number, slowest = {}) {
   return {

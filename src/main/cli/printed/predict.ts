@@ -146,7 +146,7 @@ function basisOf(
 
 function sampleInWords({ summary }: SimulatedCrashes, { seed }: Asked): string {
   const { trials, capped, splitVoteRate, downtimeIntervals } = summary;
-  const p99 = downtimeIntervals && boundsInWords(downtimeIntervals.p99, duration);
+  const p99 = boundsInWords(downtimeIntervals.p99, duration);
   const unfinished = capped === 0 ? '' : `; ${count(capped)} reached the time cap`;
   return `95% CI of the current range: ${interval(splitVoteRate)} split votes${p99 ? `, p99 downtime ${p99}` : ''} (${count(trials)} simulated crashes, seed ${seed}${unfinished}).`;
 }

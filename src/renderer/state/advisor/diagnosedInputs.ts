@@ -18,6 +18,7 @@ export function diagnosedInputs({ remedy: { advice } }: Diagnosis, present: Inpu
     system,
     goal: request.goal,
     statedGoals: request.statedGoals ?? [],
+    followsLive: false,
     form: formOf(request),
     presentKeys: { ...present.presentKeys, [system]: request.present ?? '' },
     observed: { ...present.observed, [system]: request.evidence?.observed?.perDay ?? null },

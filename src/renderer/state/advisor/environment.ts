@@ -1,7 +1,7 @@
 import { same } from '../../../shared/basics/same';
 import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
 import { statedTraits, type Traits } from '../../../shared/cluster/traits';
-import { DEFAULT_TIMEOUTS, type AdviceEnvironment, type Timeouts } from '../../../shared/predict/advice';
+import type { AdviceEnvironment, Timeouts } from '../../../shared/predict/advice';
 import { resolveInputs } from '../../../shared/predict/adviceInputs';
 import { withSiteLinks, withSiteSources } from '../../../shared/predict/adviceLinks';
 import {
@@ -117,12 +117,6 @@ export function inputsOf(
       duration: form.copiedStall ?? { kind: 'exponential', meanMs: form.stallMs },
     },
   } as const;
-  // Preferences of earlier versions store the timeouts without saying which of them were entered.
-  const { minMs, maxMs, heartbeatMs } = form.current ?? DEFAULT_TIMEOUTS;
-  const differsFromDefault = {
-    range: minMs !== DEFAULT_TIMEOUTS.minMs || maxMs !== DEFAULT_TIMEOUTS.maxMs,
-    heartbeat: heartbeatMs !== DEFAULT_TIMEOUTS.heartbeatMs,
-  };
   const ifEntered = <T>(input: InputName, value: T): T | undefined =>
     entered.includes(input) ? value : undefined;
   const { conditions, evidence } = resolveInputs(
@@ -131,7 +125,7 @@ export function inputsOf(
         files.latency ??
         ifEntered('latency', { delay: typed.latency, assumedPart: form.assumesTail ? 'tail' : undefined }),
       links: pairFilesOf(form),
-      hasNodeCount: entered.includes('nodes') || nodes !== FIRST_ENVIRONMENT.nodes || places !== null,
+      hasNodeCount: entered.includes('nodes') || places !== null,
       persist: files.write ?? ifEntered('persist', { delay: typed.persist }),
       stall: files.stall ?? ifEntered('stalls', { delay: typed.stalls.duration }),
       loss: ifEntered('loss', typed.loss),
@@ -139,7 +133,7 @@ export function inputsOf(
       hasLoad: clientLoadPerSecond > 0 && form.assumesLoad !== true,
       stallsPerDay: ifEntered('stallRate', form.stallsPerDay),
       observed,
-      timing: TIMING_INPUTS.filter((input) => entered.includes(input) || differsFromDefault[input]),
+      timing: TIMING_INPUTS.filter((input) => entered.includes(input)),
     },
     typed,
   );

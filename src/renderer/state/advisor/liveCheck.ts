@@ -57,7 +57,7 @@ export function checkedOn<T extends Measurement>(
 /** Compares a run with the p99 downtime and split-vote goals. Spurious elections are too rare to check this way. */
 export function checkedGoals(request: AdviceRequest, summary: Measurement['summary']): Block | null {
   const { splitVoteRate: splitVotes, downtimeMs, downtimeIntervals } = summary;
-  const p99DowntimeMs = { value: downtimeMs.p99, low: null, high: null, ...downtimeIntervals?.p99 };
+  const p99DowntimeMs = { value: downtimeMs.p99, ...downtimeIntervals.p99 };
   const goal = goalsInForce(request);
   // Without a p99 there are too few trials to decide.
   const ofP99 = downtimeMs.p99 === null ? 'unclear' : goalVerdict(p99DowntimeMs, goal.p99DowntimeMs);

@@ -58,16 +58,15 @@ export function useAdvisorInputs() {
       loggedPauses: loggedPauses.value,
     }),
     set: (given) => {
-      system.value = given.system ?? null;
+      system.value = given.system;
       goal.value = given.goal;
-      statedGoals.value =
-        given.statedGoals ?? FAILOVER_GOALS.filter((name) => given.goal[name] !== DEFAULT_GOAL[name]);
-      ownForm.value = given.followsLive === true ? null : given.form;
+      statedGoals.value = given.statedGoals;
+      ownForm.value = given.followsLive ? null : given.form;
       presentKeys.value = given.presentKeys;
-      observed.value = given.observed ?? {};
-      observedForMs.value = given.observedForMs ?? {};
-      pausesMs.value = given.pausesMs ?? {};
-      loggedPauses.value = given.loggedPauses ?? {};
+      observed.value = given.observed;
+      observedForMs.value = given.observedForMs;
+      pausesMs.value = given.pausesMs;
+      loggedPauses.value = given.loggedPauses;
     },
   });
   const defaults = inputs.value;

@@ -5,6 +5,7 @@ import { wasCancelled } from '../../../shared/contract/bridge';
 import type { RangeComparison } from '../../../shared/contract/calls';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
+import { withFastMode } from '../../../shared/migrations/settings';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
@@ -14,7 +15,7 @@ import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useScenarioStore } from '../scenario/scenarioStore';
 import { useToastStore } from '../view/toastStore';
 import { taskOf } from '../../../shared/pools/method';
-import { restoredOptions, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
+import { unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
 import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
 
 /** Interval between updates of a fast measurement's figures, ms. Each update redraws most of the Live screen. */
@@ -37,7 +38,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     'measurement',
     computed<NonNullable<WindowPreferences['measurement']>>({
       get: () => ({ ...options }),
-      set: (saved) => Object.assign(options, restoredOptions(saved)),
+      set: (saved) => Object.assign(options, withFastMode(saved)),
     }),
   );
 

@@ -25,7 +25,6 @@ import {
 } from '../../../shared/experiment/precision';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
-import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { hasClients } from '../../../shared/cluster/load';
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { timeLimitMs } from '../../../shared/results/timeLimits';
@@ -81,16 +80,6 @@ export const DEFAULT_OPTIONS: Readonly<MeasurementOptions> = {
   observeMs: DEFAULT_OBSERVE_MS,
   seed: null,
 };
-
-/** Migrates stored options. Those from version 0.1.0 lack `fast`, and their default seed of 1 becomes random. */
-export function restoredOptions({
-  fast,
-  flush = false,
-  ...stored
-}: NonNullable<WindowPreferences['measurement']>): MeasurementOptions {
-  if (fast !== undefined) return { ...stored, fast, flush };
-  return { ...stored, fast: true, flush, seed: stored.seed === 1 ? null : stored.seed };
-}
 
 /**
  * Returns the effective options for a system: if fast mode is impossible, it is turned off and `quick` becomes

@@ -17,7 +17,7 @@ function shortfall({ summary }: Pool, predicted: Predicted): string | null {
   const { p99Ms, splitVotes } = predicted;
   const advice = 'Close other programs and measure again.';
   if (p99Ms === null) return null;
-  if ((summary.downtimeIntervals?.p99.low ?? 0) > WORSE_P99 * p99Ms)
+  if ((summary.downtimeIntervals.p99.low ?? 0) > WORSE_P99 * p99Ms)
     return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;
   return FEWER_SPLITS * summary.splitVoteRate.low > Math.max(splitVotes.high, NEGLIGIBLE_SPLITS)
     ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`

@@ -129,7 +129,7 @@ function p99Panel(curve: Curve): Plot {
   const reading: Reading = ({ downtimeMs: { p99 }, downtimeIntervals }) =>
     p99 === null
       ? null
-      : { y: p99, low: downtimeIntervals?.p99.low ?? y.min, high: downtimeIntervals?.p99.high ?? 2 * y.max };
+      : { y: p99, low: downtimeIntervals.p99.low ?? y.min, high: downtimeIntervals.p99.high ?? 2 * y.max };
   return panelOf(curve, y, ({ p99Ms }) => p99Ms ?? Number.NaN, reading);
 }
 

@@ -10,7 +10,7 @@ export function bounds({
   downtimeMs,
   downtimeIntervals,
 }: NonNullable<RangeRow['measured']>['summary']): string {
-  const { low = null, high = null } = downtimeIntervals?.p99 ?? {};
+  const { low, high } = downtimeIntervals.p99;
   if (low === null || downtimeMs.p99 === null) return '';
   return high === null ? `≥${inMs(low)}` : `${inMs(low)}–${inMs(high)}`;
 }

@@ -1,7 +1,7 @@
 import { same } from '../basics/same';
 import { isNone } from '../delays/distribution';
-import { ASSUMED_WRITE } from './chargedWrites';
-import { experimentSchema, type Experiment } from './experiment';
+import { ASSUMED_WRITE } from '../experiment/chargedWrites';
+import { experimentSchema, type Experiment } from '../experiment/experiment';
 
 /**
  * Gives a fast experiment of 0.9.0 or earlier the disk that its user most likely stated. Those versions stored no

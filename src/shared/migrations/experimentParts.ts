@@ -9,13 +9,18 @@ export function partName(field: string): string {
 
 const nameOf = (part: number): string => (part === 1 ? 'experiment' : `experiment (part ${part})`);
 
-/** Returns the experiment's JSON, '' if there is none, or null if a later part is missing. @param fields by `partName` */
-export function joinedParts(fields: ReadonlyMap<string, { readonly text: string }>): string | null {
-  const first = fields.get(nameOf(1))?.text ?? '';
-  const length = LABEL.exec(first)?.[2];
-  if (length === undefined) return first;
+/** Joins the parts in the field `experiment`, or leaves that field out if one is missing. @param fields by `partName` */
+export function withJoinedExperiment<Field extends { readonly text: string }>(
+  fields: ReadonlyMap<string, Field>,
+): ReadonlyMap<string, Field> {
+  const first = fields.get(nameOf(1));
+  const length = LABEL.exec(first?.text ?? '')?.[2];
+  if (first === undefined || length === undefined) return fields;
   const parts = Array.from({ length: Number(length) }, (_, at) =>
     fields.get(nameOf(at + 1))?.text.replace(LABEL, ''),
   );
-  return parts.includes(undefined) ? null : parts.join('');
+  const joined = new Map(fields);
+  if (parts.includes(undefined)) joined.delete(nameOf(1));
+  else joined.set(nameOf(1), { ...first, text: parts.join('') });
+  return joined;
 }
