@@ -11,11 +11,8 @@ import { livenessOf, ownIdentity, type Liveness } from './processIdentity';
  * another live process. Names are never reused, so deleting a stale lock cannot delete a new one. The name identifies
  * the owner, so a lock is valid even if a crash or a full disk left it empty. The file's lines are the host name and
  * the folder's inode and path.
- *
- * The owner's `hardware` follows the name's eight random digits without a dash, so that versions up to 0.8.0, which
- * neither write nor read it, still recognise the lock.
  */
-const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]{1,8}([\da-f]*)\.(lock|edit)$/;
+const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]+(?:-([\da-f]+))?\.(lock|edit)$/;
 const MAX_BACKOFF_MS = 50;
 
 /** Two independent kinds of lock: `lock` is held while a folder is in use, and `edit` while a small file is changed. */
@@ -71,9 +68,16 @@ export async function lockFolder(folder: string, purpose: Purpose = 'lock'): Pro
   for (;;) {
     const held = (await locksIn(folder, purpose)).find(isHeld);
     if (held !== undefined) return held;
-    const name = [pid, started, machine, boot, namespace, randomBytes(4).toString('hex') + hardware].join(
-      '-',
-    );
+    const unique = randomBytes(4).toString('hex');
+    const name = [
+      pid,
+      started,
+      machine,
+      boot,
+      namespace,
+      unique,
+      ...(hardware === '' ? [] : [hardware]),
+    ].join('-');
     const path = join(folder, `${name}.${purpose}`);
     try {
       await writeFile(path, '', { flag: 'wx' });

@@ -61,7 +61,7 @@ export async function removeAbandonedIn(parent: string): Promise<void> {
     const pid = DATA_FOLDER.exec(name)?.[1];
     if (pid === undefined) continue;
     const locks = await locksIn(join(parent, name)).catch(() => null);
-    // Fall back on the pid if there is no lock: the folder was just created, or an earlier version made it.
+    // Fall back on the pid if there is no lock yet: the folder may just have been created.
     const isInUse = locks === null || (locks.length === 0 ? isPidInUse(Number(pid)) : locks.some(isHeld));
     if (!isInUse) await removeDataFolder(join(parent, name));
   }

@@ -2,15 +2,12 @@ import { existsSync } from 'node:fs';
 import { lstat, readdir, rmdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { inSlices } from '../basics/inSlices';
-import { makeDataFolderIn, NODES_FOLDER, removeAbandonedIn, removeDataFolder } from '../cluster/dataFolder';
+import { makeDataFolderIn, NODES_FOLDER, removeAbandonedIn } from '../cluster/dataFolder';
 import { cannotWrite, isResultId } from './folder';
 import { isResult } from './recognise';
 
 /** Matches folders made by the `reproduce` command, which hold their runs in subfolders. */
 const REPRODUCTION = /Z-reproduce-/;
-/** Matches cluster data folders of version 0.1.0, which record no owner and so count as abandoned once idle. */
-export const UNOWNED_CLUSTER = /^cluster-[\d-]+$/;
-const UNOWNED_KEPT_MS = 24 * 3_600_000;
 
 /** Creates a folder for node data inside the folder of a run or sweep. @throws LabError `io` */
 export async function makeNodeData(resultFolder: string): Promise<string> {
@@ -31,16 +28,5 @@ async function removeFrom(folder: string): Promise<void> {
   if (!existsSync(nodes) || !(await lstat(nodes)).isDirectory()) return;
   await removeAbandonedIn(nodes);
   if (!isResultId(basename(folder)) || !(isResult(folder, 'run') || isResult(folder, 'sweep'))) return;
-  const names = await readdir(nodes);
-  if (names.length === 0) await rmdir(nodes);
-  else if (names.every((name) => UNOWNED_CLUSTER.test(name)) && (await isIdle(nodes))) {
-    await removeDataFolder(nodes);
-  }
-}
-
-async function isIdle(folder: string): Promise<boolean> {
-  for (const name of ['', ...(await readdir(folder, { recursive: true }))]) {
-    if (Date.now() - (await lstat(join(folder, name))).mtimeMs < UNOWNED_KEPT_MS) return false;
-  }
-  return true;
+  if ((await readdir(nodes)).length === 0) await rmdir(nodes);
 }

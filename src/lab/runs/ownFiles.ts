@@ -3,8 +3,7 @@ import { basename, join } from 'node:path';
 import { isLockName } from '../basics/folderLock';
 import { readStoredStart } from '../basics/inputFile';
 import { isDataFolderName, NODES_FOLDER } from '../cluster/dataFolder';
-import { BACKUP_FOLDER, CELLS_FOLDER, isResultId, isSystemError, REPORT_FILE } from './folder';
-import { UNOWNED_CLUSTER } from './nodeData';
+import { BACKUP_FOLDER, CELLS_FOLDER, isSystemError, REPORT_FILE } from './folder';
 import { isLabName, isResult, storedFileTest } from './recognise';
 import type { ResultKind } from './resultLock';
 import { STAGED_HEADER, STAGED_NAME } from './stagedRuns';
@@ -56,8 +55,7 @@ export function contentsOf(root: string, kind: ResultKind, name = basename(root)
   }
 
   function takeNodeData(entry: Dirent, path: string): boolean {
-    const isData = isDataFolderName(entry.name) || (isResultId(name) && UNOWNED_CLUSTER.test(entry.name));
-    return isData && takeWhole(entry, path);
+    return isDataFolderName(entry.name) && takeWhole(entry, path);
   }
 
   function takeCell(entry: Dirent, path: string): boolean {

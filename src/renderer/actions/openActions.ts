@@ -58,10 +58,8 @@ export function openActions() {
       about: 'Loads a sweep file into the form, or an experiment file as a sweep of one cell (YAML or JSON).',
       input: { label: 'Sweep or experiment file', accept: YAML_OR_JSON },
       async open([file]) {
-        const warnings: string[] = [];
         const text = await textOfFile(file, 'experiment', file.name);
-        await form.load(text, file.name, (warning) => warnings.push(warning));
-        if (warnings.length > 0) toasts.problem(warnings.join('\n'));
+        await form.load(text, file.name);
         view.screen = 'experiments';
         await sweeps.show([]);
       },

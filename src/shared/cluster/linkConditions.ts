@@ -11,15 +11,11 @@ export interface LinkConditions {
   readonly duplicate?: number;
 }
 
-/**
- * Formats link conditions: "loss 10%, latency 40 ms, duplicates 5%".
- *
- * @param delayWord label for the delay; CSV and JSON output keep "delay" for compatibility
- */
-export function conditionsInWords(own: LinkConditions, delayWord = 'latency'): string {
+/** Formats link conditions: "loss 10%, latency 40 ms, duplicates 5%". */
+export function conditionsInWords(own: LinkConditions): string {
   const parts: string[] = [];
   if (own.loss !== undefined) parts.push(`loss ${percentTick(own.loss)}`);
-  if (own.delay) parts.push(`${delayWord} ${delayInWords(own.delay)}`);
+  if (own.delay) parts.push(`latency ${delayInWords(own.delay)}`);
   if (own.duplicate !== undefined) parts.push(`duplicates ${percentTick(own.duplicate)}`);
   return parts.join(', ');
 }

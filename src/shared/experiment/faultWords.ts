@@ -23,7 +23,7 @@ export function innerLinksInWords(links: OwnConditions['links'], partition: Part
   const alike = new Map<string, string[]>();
   for (const { from, to, cut, ...own } of links) {
     if (!partition.some((side) => side.includes(from) && side.includes(to))) continue;
-    const words = listed([cut ? 'cut' : '', conditionsInWords(own, 'delay')]);
+    const words = listed([cut ? 'cut' : '', conditionsInWords(own)]);
     alike.set(words, [...(alike.get(words) ?? []), `${nodeLetter(from)}→${nodeLetter(to)}`]);
   }
   return listed(

@@ -6,13 +6,10 @@ import { offsetOf, readYaml } from './yamlText';
 import { clusterFieldsMeant } from './clusterFields';
 import { takenInstead } from './fieldForms';
 
-export interface Ignored {
+export interface Refusal {
   readonly path: readonly string[];
   readonly message: string;
 }
-
-/** Callback for a warning, which begins with the file's name, line and column. */
-export type Warn = (warning: string) => void;
 
 export interface FileForm<T> {
   readonly schema: z.ZodType<T>;
@@ -24,8 +21,8 @@ export interface FileForm<T> {
   readonly load?: (written: unknown) => unknown;
   /** Converts the parsed values to the schema's form, keeping their paths so that errors can be located. */
   readonly complete: (given: unknown) => unknown;
-  /** Returns the fields that the file sets but a run will ignore, to be reported as warnings. */
-  readonly ignored?: (given: unknown, value: T) => readonly Ignored[];
+  /** Returns the fields that the schema accepts, but that a run would ignore. */
+  readonly refused?: (given: unknown, value: T) => readonly Refusal[];
 }
 
 /**
@@ -34,17 +31,18 @@ export interface FileForm<T> {
  * @param name the file name, which precedes the line and column in errors
  * @throws LabError `bad-file` with one line per error, giving its position and the allowed values
  */
-export function parseFile<T>(text: string, name: string, form: FileForm<T>, warn?: Warn): T {
+export function parseFile<T>(text: string, name: string, form: FileForm<T>): T {
   const { document, given: written, placeOf } = readYaml(text, { name, ...form });
   const given = form.load ? form.load(written) : written;
   const parsed = form.schema.safeParse(form.complete(given));
-  if (parsed.success) {
-    for (const { path, message } of form.ignored?.(given, parsed.data) ?? []) {
-      warn?.(`${placeOf(offsetOf(document, { code: 'custom', path: [...path], message }))}: ${message}`);
-    }
-    return parsed.data;
-  }
-  const { issues } = parsed.error;
+  const issues: readonly z.core.$ZodIssue[] = parsed.success
+    ? (form.refused?.(given, parsed.data) ?? []).map(({ path, message }) => ({
+        code: 'custom',
+        path: [...path],
+        message,
+      }))
+    : parsed.error.issues;
+  if (parsed.success && issues.length === 0) return parsed.data;
   const problems = issues
     .slice(0, MAX_LISTED_ISSUES)
     .map((issue) => `${placeOf(offsetOf(document, issue))}: ${shortened(problemInWords(issue, document))}`);

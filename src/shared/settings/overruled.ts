@@ -9,10 +9,7 @@ export interface OverruledSetting {
   readonly taken: string;
 }
 
-/**
- * Returns the settings that the user chose but the measured system ignores. Callers reject such flags, but only warn
- * about such files, because released versions accepted them.
- */
+/** Returns the settings that the user chose but the measured system would ignore. Callers refuse them. */
 export function overruledSettings(
   chosen: readonly SettingId[],
   given: Experiment,

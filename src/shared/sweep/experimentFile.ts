@@ -15,7 +15,7 @@ import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFi
 import { withFieldsRead } from '../files/fieldForms';
 import { withFilesRead, type ReadDelays } from './namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep } from './sweep';
-import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
+import { parseFile, type FileForm, type Refusal } from '../files/parseFile';
 import { withDefaultCap } from '../experiment/trialCap';
 
 /** This file parses experiment and sweep files in YAML or JSON. Errors give the file's name, line and column. */
@@ -31,7 +31,7 @@ const EXPERIMENT: FileForm<Experiment> = {
   empty: EMPTY,
   prepare,
   complete: withDefaults,
-  ignored: overruledIn,
+  refused: overruledIn,
 };
 
 const SWEEP: FileForm<Sweep> = {
@@ -39,7 +39,7 @@ const SWEEP: FileForm<Sweep> = {
   empty: EMPTY,
   prepare,
   complete: completeSweep,
-  ignored: (given, { base }) =>
+  refused: (given, { base }) =>
     overruledIn(isRecord(given) ? given['base'] : null, base).map(({ path, message }) => ({
       path: ['base', ...path],
       message,
@@ -59,13 +59,7 @@ const noFiles: ReadDelays = (file) => {
  * @param trials number of trials to use if the file states none
  * @throws LabError `bad-file` that lists the first problems, each with its line and column
  */
-export function parseExperiment(
-  text: string,
-  name: string,
-  warn?: Warn,
-  trials?: number,
-  read = noFiles,
-): Experiment {
+export function parseExperiment(text: string, name: string, trials?: number, read = noFiles): Experiment {
   let written: unknown;
   const complete = (given: unknown): unknown => {
     written = given;
@@ -73,7 +67,7 @@ export function parseExperiment(
     return isRecord(fields) ? { trials, ...fields } : fields;
   };
   const load = (given: unknown): unknown => withFilesRead(given, read);
-  const experiment = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, load, complete }, warn), written);
+  const experiment = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, load, complete }), written);
   return states(written, 'trialCap') ? experiment : withDefaultCap(experiment);
 }
 
@@ -87,7 +81,6 @@ export function parseExperiment(
 export function parseSweep(
   text: string,
   name: string,
-  warn?: Warn,
   instead: Partial<Pick<Experiment, 'engine' | 'system'>> = {},
   later: { readonly fast?: boolean | undefined; readonly durability?: string | undefined } = {},
   read = noFiles,
@@ -100,7 +93,7 @@ export function parseSweep(
     );
   };
   const load = (given: unknown): unknown => withFilesRead(given, read);
-  const parsed = parseFile(text, name, { ...SWEEP, load, complete }, warn);
+  const parsed = parseFile(text, name, { ...SWEEP, load, complete });
   const sweep = states(base, 'trialCap') ? parsed : withDefaultCapOfCells(parsed);
   const isVaried = sweep.axes.some(({ parameter }) => parameter === 'durability');
   if ((later.fast ?? sweep.base.fast) !== true || sweep.base.system !== undefined) return sweep;
@@ -147,11 +140,11 @@ export type Described =
   | { readonly type: 'sweep'; readonly sweep: Sweep };
 
 /** Parses a file as a sweep if it has `axes`, otherwise as an experiment. @throws LabError `bad-file` */
-export function parseEither(text: string, name: string, warn?: Warn): Described {
+export function parseEither(text: string, name: string): Described {
   const { given } = readYaml(text, { name, empty: EMPTY, prepare });
   return isRecord(given) && 'axes' in given
-    ? { type: 'sweep', sweep: parseSweep(text, name, warn) }
-    : { type: 'experiment', experiment: parseExperiment(text, name, warn) };
+    ? { type: 'sweep', sweep: parseSweep(text, name) }
+    : { type: 'experiment', experiment: parseExperiment(text, name) };
 }
 
 /** Fills in defaults for the seed and for the fields missing from `cluster`. */
@@ -168,8 +161,8 @@ function withDefaults(given: unknown): unknown {
   return isRecord(read['cluster']) ? { ...read, cluster: wholeCluster(read['cluster']) } : read;
 }
 
-/** Returns a warning for each setting in a file's `cluster` that the measured system overrides. */
-function overruledIn(given: unknown, taken: Experiment): Ignored[] {
+/** Refuses each setting in a file's `cluster` that the measured system overrides. */
+function overruledIn(given: unknown, taken: Experiment): Refusal[] {
   const read = withFieldsRead(given);
   if (taken.system === undefined || !isRecord(read) || !isRecord(read['cluster'])) return [];
   const written = read['cluster'];
@@ -186,7 +179,7 @@ function overruledIn(given: unknown, taken: Experiment): Ignored[] {
           );
     return overruledSettings(id === undefined ? [] : [id], wanted, taken).map((setting) => ({
       path: ['cluster', field],
-      message: `${field} is ignored: ${setting.why} It is ${setting.taken}, not ${setting.given}.`,
+      message: `${setting.why} It would be ${setting.taken}, not ${setting.given}: remove this key.`,
     }));
   });
 }

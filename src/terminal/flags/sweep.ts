@@ -201,11 +201,6 @@ function withJitterInCells(sweep: Sweep, { jitter = 0 }: Partial<SweepValues>): 
  * @throws LabError `bad-argument` if a flag would change the sweep
  */
 export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): void {
-  const withFlag = (key: string, value: unknown): Sweep => ({
-    ...withFlags(sweep, { [key]: value }),
-    // Up to version 0.8.0, a percentage was stored as a fixed time, and the same flag must resume such a sweep.
-    ...(sweep.heartbeat === 'fixed' && { heartbeat: 'fixed' }),
-  });
   const running = (one: Sweep): Sweep => ({ ...one, base: asRun(one.base) });
   for (const [key, value] of Object.entries(flags)) {
     const isSame =
@@ -213,7 +208,7 @@ export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): voi
         ? value === sweep.base[key]
         : key === 'jitter'
           ? value === Math.max(...experimentsOf(sweep).map(({ cluster }) => splitJitter(cluster).jitterMs))
-          : isDeepStrictEqual(running(withFlag(key, value)), running(withFlags(sweep, {})));
+          : isDeepStrictEqual(running(withFlags(sweep, { [key]: value })), running(withFlags(sweep, {})));
     if (isSame) continue;
     const name = typedName(key);
     throw new LabError(

@@ -13,7 +13,6 @@ import { settingsOf } from '../../../shared/experiment/liveSettings';
 import { withStretch } from '../../../shared/experiment/stretching';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import { instantWritesRemark } from '../printed/instantWrites';
-import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
@@ -213,11 +212,10 @@ function requireCheckable(
     if (trials < fewestTrials) {
       throw new LabError('bad-argument', `"${text}" needs at least ${fewestTrials} trials, not ${trials}.`);
     }
-    // Released versions accept a file whose `minTrials` is too low for p99, so only higher needs are refused.
-    if (fewestTrials > Math.max(earliestEnd, DEFAULT_MIN_TRIALS)) {
+    if (fewestTrials > earliestEnd) {
       throw new LabError(
         'bad-argument',
-        `"${text}" needs at least ${fewestTrials} trials, but a precision or target can end the run after ${earliestEnd}. Use only --trials.`,
+        `"${text}" needs at least ${fewestTrials} trials, but a precision or target can end the run after ${earliestEnd}. Use a fixed number of trials, or raise precision.minTrials in an experiment file.`,
       );
     }
     if (observeMs !== null && allowsAllUpTo(observeMs)) {

@@ -5,7 +5,6 @@ import { command, one } from '../../../terminal/commandLine/command';
 import { fileReader } from '../../../terminal/flags/delay';
 import { notePingFiles } from '../../../terminal/flags/pingFiles';
 import { withFileRates } from '../../../terminal/flags/fileRates';
-import { note } from '../../../terminal/io/output';
 import { defaultTrialsFor, measureAndPrint, RESULT_FLAGS } from './measure';
 
 export const run = command({
@@ -15,7 +14,7 @@ export const run = command({
   run: async (flags, path, context) => {
     const text = readTextFile(path, 'experiment');
     const { read, files } = fileReader(path);
-    const parsed = parseExperiment(text, path, note, defaultTrialsFor(flags.target), read);
+    const parsed = parseExperiment(text, path, defaultTrialsFor(flags.target), read);
     const written = withFileRates(parsed, files);
     const experiment = statesSetting(text, path, 'loss') ? written : withFileLoss(written, files);
     notePingFiles(files, [experiment]);

@@ -245,7 +245,7 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
   const { engine, system, trialCap } = given;
   const instead = { ...(engine && { engine }), ...(system && { system }) };
   const { read, files } = fileReader(path);
-  const written = parseSweep(text, path, note, instead, given, read);
+  const written = parseSweep(text, path, instead, given, read);
   const flagged = withFlags(
     written,
     given,

@@ -93,10 +93,10 @@ export const useDraftStore = defineStore('sweepDraft', () => {
    *
    * @throws LabError `bad-file`, with one line per problem
    */
-  async function load(text: string, name: string, warn?: (warning: string) => void): Promise<void> {
+  async function load(text: string, name: string): Promise<void> {
     // Imported on demand, because nothing else here needs the YAML library.
     const { parseEither } = await import('../../../shared/sweep/experimentFile');
-    const read = parseEither(text, name, warn);
+    const read = parseEither(text, name);
     const next = read.type === 'sweep' ? draftOf(read.sweep) : draftOfExperiment(read.experiment);
     replaceUndoably(`Loaded the ${read.type} from ${name}`, next);
   }
