@@ -50,6 +50,7 @@ export const sweepFormSchema = z.object({
   heartbeat: z.enum(['proportional', 'fixed']),
   pingLosses: pingLossesSchema.optional(),
   hasOwnSeed: z.boolean().optional(),
+  hasOwnHeartbeat: z.boolean().optional(),
   /** If true, the cluster on Live takes the place of the one in `base`. */
   followsLive: z.boolean().optional(),
 });

@@ -1,7 +1,7 @@
 import { same } from '../basics/same';
 import { ASSUMED_STALLS, machineSettingsOf, type MachineSettings } from '../cluster/machineSettings';
-import { withNodeTimeouts } from '../cluster/nodeTimeouts';
-import type { ClusterSettings, CommonSettings } from '../cluster/settings';
+import { shortestRange, withNodeTimeouts } from '../cluster/nodeTimeouts';
+import { usualHeartbeatMs, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import { activeTraits, withTraits, type Traits } from '../cluster/traits';
 import { durabilityOf, statedWrite, statesZero, withWrite } from './chargedWrites';
 import { DEFAULT_CONDITIONS, type Conditions } from './conditions';
@@ -87,4 +87,9 @@ const SIMULATED = experimentSchema.parse({ engine: 'simulation' });
 /** Returns the simulation of built-in nodes with these settings, with the stated or the assumed write time. */
 export function simulationOf(settings: ClusterSettings, conditions: Partial<Conditions> = {}): Experiment {
   return withWrite({ ...SIMULATED, ...asExperimentFields(settings, conditions) }, settings.persist);
+}
+
+/** Returns the heartbeat interval of built-in nodes if none is stated: half of the lowest minimum of any node, ms. */
+export function defaultHeartbeatMs(experiment: Experiment): number {
+  return usualHeartbeatMs(shortestRange(settingsOf(experiment)).minMs);
 }

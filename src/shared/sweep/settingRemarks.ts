@@ -1,6 +1,5 @@
 import { rangeInWords } from '../basics/format';
-import { nodeTimeoutsInShort, shortestRange } from '../cluster/nodeTimeouts';
-import { usualHeartbeatMs } from '../cluster/settings';
+import { nodeTimeoutsInShort } from '../cluster/nodeTimeouts';
 import { withheldVotesWarning } from '../cluster/withheldVotes';
 import type { Experiment } from '../experiment/experiment';
 import { settingsOf } from '../experiment/liveSettings';
@@ -34,7 +33,6 @@ export function remarksOnSettings(
     withheldRemark(experiments),
     ...axes.map((_, along) => unusedAxisInWords(sweep, along, name)),
     ...fixed.filter(isChosen).map((id) => unusedInWords(id, experiments, name, SETTINGS[id].label)),
-    fixed.includes('heartbeat') ? heartbeatRemark(experiments) : null,
   ].filter((sentence) => sentence !== null);
 }
 
@@ -47,19 +45,4 @@ function withheldRemark(experiments: readonly Experiment[]): string | null {
       return `The sweep includes ${rangeInWords(settings)} with ${nodeTimeoutsInShort(settings.nodeTimeouts ?? [])}. ${warning}`;
   }
   return null;
-}
-
-/** Describes the cell whose default heartbeat is least suited to its ranges per node. Null if it suits every cell. */
-function heartbeatRemark(experiments: readonly Experiment[]): string | null {
-  const [worst] = experiments
-    .filter(({ cluster }) => cluster.heartbeatMs === usualHeartbeatMs(cluster.electionTimeoutMinMs))
-    .map((experiment) => ({
-      heartbeatMs: experiment.cluster.heartbeatMs,
-      lowestMs: shortestRange(settingsOf(experiment)).minMs,
-    }))
-    .filter(({ heartbeatMs, lowestMs }) => heartbeatMs !== usualHeartbeatMs(lowestMs))
-    .sort((a, b) => b.heartbeatMs / b.lowestMs - a.heartbeatMs / a.lowestMs);
-  if (worst === undefined) return null;
-  const { heartbeatMs, lowestMs } = worst;
-  return `The heartbeat is half of the cluster’s minimum timeout, and does not follow the ranges per node: it is ${heartbeatMs} ms where the lowest minimum is ${lowestMs} ms. For half of that, set the heartbeat to ${usualHeartbeatMs(lowestMs)} ms.`;
 }

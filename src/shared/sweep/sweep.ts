@@ -8,6 +8,7 @@ import {
   type StopRule,
 } from '../experiment/precision';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
+import { defaultHeartbeatMs } from '../experiment/liveSettings';
 import { usualStretch } from '../experiment/stretching';
 import { defaultCapMs } from '../experiment/trialCap';
 import { sweepAxisSchema, type SweepAxis } from './axis';
@@ -84,6 +85,20 @@ export type SweepInput = z.input<typeof sweepSchema>;
 /** Returns the rule for an entered heartbeat: a percentage follows each cell's minimum timeout, and a time does not. */
 export function heartbeatRuleOf(entered: string): Sweep['heartbeat'] {
   return entered.trimEnd().endsWith('%') ? 'proportional' : 'fixed';
+}
+
+/**
+ * Gives a sweep for which nobody entered a heartbeat one that suits its ranges per node: half of the lowest minimum of
+ * any node in any cell. That is a fixed time, because a node's own range does not scale with the cluster's.
+ */
+export function withDefaultHeartbeatOfCells(sweep: Sweep): Sweep {
+  const { base, axes } = sweep;
+  const cells = cellExperiments(sweep).flatMap((cell) => cell ?? []);
+  const hasRangesPerNode = cells.some(({ conditions }) => conditions.nodeTimeouts.length > 0);
+  if (!hasRangesPerNode || axes.some(({ parameter }) => parameter === 'heartbeat')) return sweep;
+  if (cells.every((cell) => cell.cluster.heartbeatMs === defaultHeartbeatMs(cell))) return sweep;
+  const cluster = { ...base.cluster, heartbeatMs: Math.min(...cells.map(defaultHeartbeatMs)) };
+  return { ...sweep, base: { ...base, cluster }, heartbeat: 'fixed' };
 }
 
 /** Gives a sweep for which nobody entered a time cap the longest default cap of its cells. */

@@ -1,9 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
-import { shortestRange } from '../../shared/cluster/nodeTimeouts';
-import { usualHeartbeatMs } from '../../shared/cluster/settings';
 import { withJitter } from '../../shared/delays/jitter';
-import { settingsOf } from '../../shared/experiment/liveSettings';
+import { defaultHeartbeatMs } from '../../shared/experiment/liveSettings';
 import { parsePlaces } from '../../shared/delays/placesText';
 import { formatDistribution } from '../../shared/delays/distribution';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
@@ -115,8 +113,7 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
   requireJitterFits([applied.cluster], jitter);
   const cluster = withJitter(applied.cluster, jitter);
   if (!own || base !== undefined || flags.heartbeat !== undefined) return { ...applied, cluster };
-  const heartbeatMs = usualHeartbeatMs(shortestRange(settingsOf(applied)).minMs);
-  return { ...applied, cluster: { ...cluster, heartbeatMs } };
+  return { ...applied, cluster: { ...cluster, heartbeatMs: defaultHeartbeatMs(applied) } };
 }
 
 export function filesOfFlags({ latency, places }: Pick<SettingTexts, 'latency' | 'places'>): NamedFile[] {

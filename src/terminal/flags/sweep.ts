@@ -1,10 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { durationMs, plainNumber } from '../../shared/basics/quantity';
-import { shortestRange } from '../../shared/cluster/nodeTimeouts';
-import { usualHeartbeatMs } from '../../shared/cluster/settings';
 import { splitJitter, withJitter } from '../../shared/delays/jitter';
 import { asRun } from '../../shared/experiment/chargedWrites';
-import { settingsOf } from '../../shared/experiment/liveSettings';
 import { withProportionalHeartbeat, cellExperiments, takesPingLosses } from '../../shared/sweep/grid';
 import { typedName } from '../commandLine/words';
 import { LabError } from '../../shared/basics/errors';
@@ -21,6 +18,7 @@ import {
   heartbeatRuleOf,
   sweepSchema,
   withDefaultCapOfCells,
+  withDefaultHeartbeatOfCells,
   type Sweep,
   type SweepInput,
 } from '../../shared/sweep/sweep';
@@ -96,11 +94,8 @@ export function sweepOf(flags: SweepValues): Sweep {
     stop: stopOf(flags, base.engine),
     heartbeat: heartbeat === undefined ? 'proportional' : heartbeatRuleOf(heartbeat),
   };
-  const followsNodes = flags.nodeTimeout !== undefined && heartbeat === undefined;
-  const varied = withJitterInCells(
-    followsNodes ? withHeartbeatForAllNodes(checked(given)) : checked(given),
-    flags,
-  );
+  const timed = heartbeat === undefined ? withDefaultHeartbeatOfCells(checked(given)) : checked(given);
+  const varied = withJitterInCells(timed, flags);
   const sweep = withPingFiles(
     sweepWithFileRates(varied, [...filesWithRates(flags), ...files]),
     [...filesOfFlags(flags), ...files],
@@ -167,13 +162,6 @@ export function withPingFiles(given: Sweep, files: readonly NamedFile[], isLossS
 
 export function experimentsOf(sweep: Sweep): Experiment[] {
   return cellExperiments(sweep).flatMap((experiment) => experiment ?? []);
-}
-
-/** Fixes the heartbeat at half the lowest minimum of any node in any cell, since a node's own range does not scale. */
-function withHeartbeatForAllNodes(sweep: Sweep): Sweep {
-  const minimumsMs = experimentsOf(sweep).map((experiment) => shortestRange(settingsOf(experiment)).minMs);
-  const cluster = { ...sweep.base.cluster, heartbeatMs: usualHeartbeatMs(Math.min(...minimumsMs)) };
-  return { ...sweep, base: { ...sweep.base, cluster }, heartbeat: 'fixed' };
 }
 
 /** Applies `--jitter` to the base and to the varied latencies and sites. @throws LabError `bad-argument` */

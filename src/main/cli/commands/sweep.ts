@@ -19,7 +19,7 @@ import { countsOf, halfWidthOf, wantedHalfWidth } from '../../../shared/results/
 import { unknownOutcomesInSweep } from '../../../shared/results/unknownOutcomes';
 import { parseSweep, statesSetting } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
-import { withDefaultCapOfCells, type Sweep } from '../../../shared/sweep/sweep';
+import { withDefaultCapOfCells, withDefaultHeartbeatOfCells, type Sweep } from '../../../shared/sweep/sweep';
 import type { SweepData } from '../../../shared/sweep/sweepData';
 import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../../service/folders';
 import type { RunSweep } from '../../../service/jobs/sweepMachines';
@@ -251,8 +251,10 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
     given,
     statesSetting(text, path, 'nodes') ? written.base.cluster.nodes : 0,
   );
+  const hasHeartbeat = given.heartbeat !== undefined || statesSetting(text, path, 'heartbeat');
+  const timed = hasHeartbeat ? flagged : withDefaultHeartbeatOfCells(flagged);
   const wanted = withPingFiles(
-    sweepWithFileRates(flagged, [...filesWithRates(given), ...files]),
+    sweepWithFileRates(timed, [...filesWithRates(given), ...files]),
     [...filesOfFlags(given), ...files],
     given.loss !== undefined || statesSetting(text, path, 'loss'),
   );

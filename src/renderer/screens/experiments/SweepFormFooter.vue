@@ -59,7 +59,7 @@ const time = computed(() => {
         }}
       </button>
     </UiTip>
-    <SweepFileDialog v-model:open="fileOpen" :sweep="inputOf(form.draft)" />
+    <SweepFileDialog v-model:open="fileOpen" :sweep="inputOf(form.shown)" />
   </footer>
 </template>
 

@@ -16,10 +16,10 @@ import ParameterField from './ParameterField.vue';
 const props = defineProps<{ hidden: ReadonlySet<string> }>();
 const form = useDraftStore();
 
-const range = computed(() => timeoutsOf(form.draft.base.cluster));
+const range = computed(() => timeoutsOf(form.shown.base.cluster));
 const hasMaximum = computed(() => !props.hidden.has('electionTimeoutMax'));
 const variesMinimum = computed(() => variedBy(form.draft).has('timeoutMin'));
-const share = computed(() => scaledHeartbeat(form.draft));
+const share = computed(() => scaledHeartbeat(form.shown));
 
 function setRange({ minMs, maxMs }: TimeoutRange): void {
   form.editCluster({ electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs });

@@ -7,6 +7,8 @@ import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import type { PrecisionOf } from '../../../shared/experiment/precision';
+import { usualHeartbeatMs } from '../../../shared/cluster/settings';
+import { defaultHeartbeatMs } from '../../../shared/experiment/liveSettings';
 import { heartbeatShare } from '../../../shared/sweep/baseFacts';
 import { kindsOf } from '../../../shared/sweep/grid';
 import { SETTINGS, SETTING_IDS, type SettingId } from '../../../shared/settings/settings';
@@ -14,6 +16,7 @@ import {
   heartbeatRuleOf,
   MAX_AXES,
   sweepSchema,
+  withDefaultHeartbeatOfCells,
   type Sweep,
   type SweepInput,
   type SweepStop,
@@ -54,6 +57,8 @@ export interface SweepDraft {
   readonly pingLosses?: Sweep['pingLosses'];
   /** Whether the user or a file chose the base seed. If undefined, any seed but the default counts as chosen. */
   readonly hasOwnSeed?: boolean | undefined;
+  /** Whether the user or a file stated the heartbeat. Otherwise the usual one follows the ranges per node. */
+  readonly hasOwnHeartbeat?: boolean | undefined;
   /** Whether the cluster on Live takes the place of the base's; see `withLive`. */
   readonly followsLive?: boolean | undefined;
 }
@@ -158,9 +163,24 @@ export function readDraft(draft: SweepDraft): DraftReading {
   if (cells === null) return { ...known, problem: null, sweep: null };
   if (draft.name.trim() === '') return { ...known, problem: 'Enter a name for the sweep.', sweep: null };
   const parsed = sweepSchema.safeParse(inputOf(draft));
-  if (parsed.success) return { ...known, problem: null, sweep: parsed.data };
+  if (parsed.success) {
+    const sweep = hasDefaultHeartbeat(draft) ? withDefaultHeartbeatOfCells(parsed.data) : parsed.data;
+    return { ...known, problem: null, sweep };
+  }
   const [issue] = parsed.error.issues;
   return { ...known, problem: asSentence(issue?.message ?? 'This cannot be swept'), sweep: null };
+}
+
+function hasDefaultHeartbeat({ base, heartbeat, hasOwnHeartbeat = false }: SweepDraft): boolean {
+  const usualMs = [usualHeartbeatMs(base.cluster.electionTimeoutMinMs), defaultHeartbeatMs(base)];
+  return !hasOwnHeartbeat && heartbeat === 'proportional' && usualMs.includes(base.cluster.heartbeatMs);
+}
+
+/** Returns the form with the heartbeat that its sweep gets, if that is valid. */
+export function withHeartbeatOfSweep(draft: SweepDraft, sweep: Sweep | null): SweepDraft {
+  if (sweep === null) return draft;
+  const cluster = { ...draft.base.cluster, heartbeatMs: sweep.base.cluster.heartbeatMs };
+  return { ...draft, base: { ...draft.base, cluster }, heartbeat: sweep.heartbeat };
 }
 
 /** Converts the form to an unvalidated sweep definition, in the format of a sweep file. */
@@ -244,7 +264,8 @@ export function scaledHeartbeat(draft: SweepDraft): string | null {
 
 /** Enters a heartbeat as a time or a percentage. @throws LabError `bad-argument` */
 export function withHeartbeat(draft: SweepDraft, text: string): SweepDraft {
-  return { ...draft, base: SETTINGS.heartbeat.apply(text, draft.base), heartbeat: heartbeatRuleOf(text) };
+  const base = SETTINGS.heartbeat.apply(text, draft.base);
+  return { ...draft, base, heartbeat: heartbeatRuleOf(text), hasOwnHeartbeat: true };
 }
 
 /** The default experiment. Settings that do not apply to a kind or engine are reset to its values. */

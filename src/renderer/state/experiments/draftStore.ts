@@ -18,6 +18,7 @@ import {
   readDraft,
   withAxis,
   withFittingMode,
+  withHeartbeatOfSweep,
   withFrame,
   type StopDraft,
   type SweepDraft,
@@ -37,6 +38,8 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     set: (edited) => (stored.value = afterEdit(edited, tuning.wanted)),
   });
   const reading = computed(() => readDraft(draft.value));
+  /** The form as it is shown and saved, with any heartbeat that follows from the ranges per node. */
+  const shown = computed(() => withHeartbeatOfSweep(draft.value, reading.value.sweep));
   /** Reason why the sweep in the form cannot be started, or null if it can. */
   const unready = computed(
     () =>
@@ -95,10 +98,13 @@ export const useDraftStore = defineStore('sweepDraft', () => {
    */
   async function load(text: string, name: string): Promise<void> {
     // Imported on demand, because nothing else here needs the YAML library.
-    const { parseEither } = await import('../../../shared/sweep/experimentFile');
+    const { parseEither, statesSetting } = await import('../../../shared/sweep/experimentFile');
     const read = parseEither(text, name);
     const next = read.type === 'sweep' ? draftOf(read.sweep) : draftOfExperiment(read.experiment);
-    replaceUndoably(`Loaded the ${read.type} from ${name}`, next);
+    replaceUndoably(`Loaded the ${read.type} from ${name}`, {
+      ...next,
+      hasOwnHeartbeat: statesSetting(text, name, 'heartbeat'),
+    });
   }
 
   /** Says how the base settings depart from the cluster on Live, if they are taken from there. */
@@ -152,6 +158,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   return {
     draft,
     reading,
+    shown,
     unready,
     followsLive,
     liveRemarks: computed(() => (followsLive.value ? departures.value : [])),
