@@ -2,7 +2,11 @@ import { same } from '../../../shared/basics/same';
 import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
 import { statedTraits, type Traits } from '../../../shared/cluster/traits';
 import type { AdviceEnvironment, Timeouts } from '../../../shared/predict/advice';
-import { resolveInputs } from '../../../shared/predict/adviceInputs';
+import {
+  ASSUMED_CONDITIONS,
+  ASSUMED_ROUND_TRIP_MS,
+  resolveInputs,
+} from '../../../shared/predict/adviceInputs';
 import { withSiteLinks, withSiteSources } from '../../../shared/predict/adviceLinks';
 import {
   TIMING_INPUTS,
@@ -67,12 +71,20 @@ export interface EnvironmentPreset {
   readonly form: Partial<EnvironmentForm>;
 }
 
+/** The network and the disk that `advise --for` assumes too. */
+const DATA_CENTRE = {
+  roundTripMs: ASSUMED_ROUND_TRIP_MS,
+  roundTripP99Ms: 2 * shownP99Ms(ASSUMED_CONDITIONS.latency),
+  ...writeFields(ASSUMED_CONDITIONS.persist),
+  lossPercent: 100 * ASSUMED_CONDITIONS.loss,
+};
+
 export const ENVIRONMENTS: readonly [EnvironmentPreset, ...EnvironmentPreset[]] = [
   {
     id: 'datacentre',
     name: 'Data centre',
-    about: 'Servers in one data centre: 0.5 ms round trip, local SSDs.',
-    form: { roundTripMs: 0.5, roundTripP99Ms: 2, persistMs: 1, persistP99Ms: 5, lossPercent: 0 },
+    about: `Servers in one data centre: ${ASSUMED_ROUND_TRIP_MS} ms round trip, local SSDs.`,
+    form: DATA_CENTRE,
   },
   {
     id: 'zones',
@@ -91,11 +103,7 @@ export const ENVIRONMENTS: readonly [EnvironmentPreset, ...EnvironmentPreset[]] 
 export const FIRST_ENVIRONMENT: EnvironmentForm = {
   nodes: 5,
   places: null,
-  roundTripMs: 1.5,
-  roundTripP99Ms: 5,
-  persistMs: 3,
-  persistP99Ms: 15,
-  lossPercent: 0.01,
+  ...DATA_CENTRE,
   stallsPerDay: ASSUMED_STALLS.perDay,
   stallMs: ASSUMED_STALLS.duration.meanMs,
   preVote: true,
@@ -226,7 +234,7 @@ export function withoutEntered(form: EnvironmentForm, ...inputs: InputName[]): E
 /** Applies a preset to the form, marking latency, write time and loss as assumed. Loaded files still override it. */
 export function withPreset(form: EnvironmentForm, preset: EnvironmentPreset): EnvironmentForm {
   return withoutEntered(
-    { ...form, ...preset.form, copiedLatency: undefined, copiedPersist: undefined },
+    { ...form, copiedLatency: undefined, copiedPersist: undefined, ...preset.form },
     'latency',
     'persist',
     'loss',
