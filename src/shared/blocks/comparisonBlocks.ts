@@ -47,7 +47,7 @@ export function differenceDetails({ runs, baseline, differences, tests }: Compar
   return blocksOf(
     tests > 1 &&
       text(
-        `The intervals and limits below are widened so that all ${tests} hold together with 95% confidence.`,
+        `Among ${tests} comparisons, one could differ by chance alone. The intervals and limits below are widened to keep that risk under 5%.`,
         'soft',
       ),
     differences.map(({ runId, words, ksWords }) =>
@@ -164,7 +164,7 @@ export function differenceTable({ runs, differences }: Comparison): Block {
   return table(
     head,
     differences.map(rowOf),
-    'Each run minus the baseline. All intervals and limits hold together.',
+    'Each run minus the baseline. The intervals and limits are widened for the number of comparisons.',
   );
 }
 

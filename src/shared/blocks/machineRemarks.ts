@@ -33,7 +33,7 @@ function stretchRemarks(experiments: readonly Experiment[]): string[] {
   const where =
     slowed.length < experiments.length ? ` in ${slowed.length} of ${experiments.length} cells` : '';
   return [
-    `The clocks ran ${least === most ? most : `${least} to ${most}`} times slower${where}, so that this machine’s own delays count less. All times are given at full speed.`,
+    `The nodes ran in ${least === most ? most : `${least}× to ${most}`}× slow motion${where}, so that this machine’s own delays count less. All times are converted to normal speed.`,
   ];
 }
 
@@ -42,7 +42,9 @@ export function stallRemarks(experiments: readonly Experiment[]): string[] {
   const { stall, stallsPerDay } = SETTINGS;
   return experiments.every((one) => stall.isDefault(one) && stallsPerDay.isDefault(one))
     ? []
-    : ['Stalls are judged, not injected: they decide whether a range is stable, and change no trial.'];
+    : [
+        'No node stalled in these trials. The stated stalls count only in the advice on whether a range is stable.',
+      ];
 }
 
 export function remarksOnRun(experiment: Experiment, summary: Pick<RunSummary, 'addedDelayMs'>): string[] {

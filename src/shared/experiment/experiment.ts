@@ -22,6 +22,10 @@ export function crashOf({ crash, fast }: Pick<Experiment, 'crash' | 'fast'>): Re
   return fast === true ? 'drop' : crash;
 }
 
+export function crashInWords({ crash, fast }: Pick<Experiment, 'crash' | 'fast'>): string {
+  return fast === true ? 'instant stop (fast mode)' : crash;
+}
+
 /**
  * An experiment's cluster, which lacks the ranges per node. `nodeTimeouts` never has a value: its type makes the compiler
  * refuse this cluster as `ClusterSettings`, which would drop the ranges, and the reverse.

@@ -96,9 +96,11 @@ export function withStretch(experiment: Experiment): Experiment {
   };
 }
 
+export const slowMotionInWords = (factor: number | string): string => `run in ${factor}× slow motion`;
+
 /** Names an experiment's stretch if a new measurement of the same settings would have another, or returns null. */
 export function unusualStretchInWords(experiment: Experiment): string | null {
   const { factor } = stretchOf(experiment);
   if (factor === usualStretch(experiment)) return null;
-  return factor === 1 ? 'clocks not slowed' : `clocks ${factor} × slower`;
+  return factor === 1 ? 'run at normal speed' : slowMotionInWords(factor);
 }

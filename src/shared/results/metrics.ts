@@ -125,7 +125,7 @@ const TABLE = [
   },
   {
     id: 'firstSplit',
-    short: 'First term',
+    short: 'First-term splits',
     name: 'first-term split rate',
     about: 'Fraction of trials with a split vote in the first term. This is the rate that theory predicts.',
     unit: 'share',
@@ -180,7 +180,7 @@ const TABLE = [
   },
   {
     id: 'calculatedSpurious',
-    short: 'Spurious, calc.',
+    short: 'Expected spurious elections',
     name: 'calculated spurious elections',
     about:
       'Expected elections against a leader that is alive and connected to a majority: the cost of short timeouts. Not counted in trials, but calculated from the settings, the stated or assumed stalls and write rate, and any stalls that real nodes measured during the sweep.',

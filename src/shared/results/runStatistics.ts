@@ -151,8 +151,11 @@ export function startedOverInWords({ startedOver = 0 }: Pick<RunSummary, 'starte
   return `${plural(startedOver, 'trial attempt')} ${were} invalidated, for example by an early election or a suspended machine, and retried.`;
 }
 
-/** Returns sentences on the trials that were cut off and on how they count, or null if there were none. */
-export function unfinishedInWords({ unfinished = 0 }: Pick<RunSummary, 'unfinished'>): string | null {
-  if (unfinished === 0) return null;
-  return `${plural(unfinished, 'trial')} ${unfinished === 1 ? 'was' : 'were'} unfinished when the run ended. Trials count by when they started, not by how fast they ended, so an early one that was cut off counts as capped.`;
+/** Says how the trials that the end of a run cut off count. Null if none does, as after an ordinary time limit. */
+export function unfinishedInWords({
+  unfinished = 0,
+  capped,
+}: Pick<RunSummary, 'unfinished' | 'capped'>): string | null {
+  if (unfinished === 0 || capped === 0) return null;
+  return `The run ended during ${plural(unfinished, 'trial')}. Any that had already taken long count as slower than all the others, because leaving them out would favour fast elections.`;
 }

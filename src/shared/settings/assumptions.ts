@@ -1,6 +1,7 @@
 import { percent } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { TRAIT_KEYS, traitsInWords, type Traits } from '../cluster/traits';
+import { slowMotionInWords } from '../experiment/stretching';
 import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
 import { durabilityOf, hasChargedWrites } from '../experiment/chargedWrites';
@@ -67,7 +68,7 @@ export function assumptionsInWords(
     ...(isWriteKnown ? [writeInWords(experiment, write, summary?.machine?.persistMs ?? null)] : []),
     ...switchesInWords(cluster, omitted),
     ...nonDefaults(others, omitted),
-    ...(typeof stretch === 'number' && stretch > 1 ? [`clocks ${stretch} × slower`] : []),
+    ...(typeof stretch === 'number' && stretch > 1 ? [slowMotionInWords(stretch)] : []),
   ];
 }
 

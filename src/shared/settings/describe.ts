@@ -103,16 +103,17 @@ const OTHERS: readonly Description[] = [
   },
   {
     ...inFile,
-    label: 'Clocks',
-    about: 'Fast mode slows the clocks if the latency is low, so that the machine’s own delays count less.',
+    label: 'Slow motion',
+    about:
+      'If the latency is low, fast mode runs the nodes in slow motion, so that the machine’s own delays count less. Results are converted to normal speed.',
     path: 'stretch',
     column: { name: 'stretch', of: ({ stretch = 1 }) => stretch },
     belongsTo: ({ engine, kind }) => engine === 'processes' && kind === 'leader-crash',
     isDefault: ({ stretch = 1 }) => stretch === 1,
     read: ({ stretch = 1 }) => String(stretch),
     valueInWords: ({ stretch = 1 }) =>
-      stretch === 1 ? 'full speed' : stretch === 'auto' ? 'slowed as needed' : `${stretch} × slower`,
-    phrase: (experiment) => unusualStretchInWords(experiment) ?? 'usual clocks',
+      stretch === 1 ? 'off' : stretch === 'auto' ? 'as needed' : `${stretch}×`,
+    phrase: (experiment) => unusualStretchInWords(experiment) ?? 'run at the usual speed',
     isUsual: (experiment) => unusualStretchInWords(experiment) === null,
   },
   {

@@ -3,7 +3,7 @@ import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../basics/ids';
 import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { NodeTimeout } from '../cluster/settings';
 import type { Conditions } from '../experiment/conditions';
-import { crashOf, type Experiment } from '../experiment/experiment';
+import { crashInWords, crashOf, type Experiment } from '../experiment/experiment';
 import {
   crashModeSchema,
   DEFAULT_OBSERVE_MS,
@@ -187,7 +187,7 @@ export const TRIAL_SETTINGS = {
       of: ({ crash }) => crash,
       apply: (crash, experiment) => ({ ...experiment, crash }),
     }),
-    valueInWords: crashOf,
+    valueInWords: crashInWords,
   },
   outage: setting('outage', {
     label: 'Outage',

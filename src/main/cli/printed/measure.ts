@@ -135,9 +135,7 @@ export function settingsLine(
     ...clusterInWords(cluster, assumptionsInWords(experiment, unknownSettings, summary), {
       areLinksUnknown: hasUnknownLinks({ unknownSettings }),
     }),
-    ...(kind === 'leader-crash'
-      ? [experiment.fast === true ? `fast (${crashOf(experiment)})` : experiment.crash]
-      : []),
+    ...(kind === 'leader-crash' ? [experiment.fast === true ? 'fast mode' : experiment.crash] : []),
     ...(outageMs === null ? [] : [`for ${outageMs} ms`]),
     ...(observeMs === null ? [] : [`${observeMs} ms each`]),
     `seed ${seed}`,

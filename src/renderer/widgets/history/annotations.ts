@@ -136,7 +136,7 @@ function measurementTitles({ pieces }: MeasuredPart): readonly string[] {
   const firstMs = stretch.clusterMs(first.section.stretch.realMs(first.fromMs));
   const seconds = (fromMs: number) => Math.round((last.toMs - fromMs) / 1000);
   const [shown, whole] = [seconds(firstMs), seconds(stretch.clusterMs(measured?.sinceMs ?? 0))];
-  const title = `a separate, measured cluster${stretch.factor > 1 ? `, on its ${stretch.factor} × slower clock` : ''}`;
+  const title = `a separate, measured cluster${stretch.factor > 1 ? `, in ${stretch.factor}× slow motion` : ''}`;
   const excerpt = shown < whole ? [`${title}: last ${shown} s of ${whole}`] : [];
   return [...excerpt, title, 'a separate, measured cluster', 'measured cluster', 'measured'];
 }

@@ -35,24 +35,24 @@ function setDuration(duration: Distribution): void {
   <DistributionField
     :model-value="stalls.duration"
     label="Stall duration"
-    note="not injected"
+    note="advice only"
     stall
     :assumed="ASSUMED_STALLS.duration"
     :keep-file="keepRate"
-    tip="How long a whole node pauses, as in a garbage collection. The recommended range lets the leader survive that. Stalls change only the advice: they are not injected into the running nodes."
+    tip="How long a whole node pauses, as in a garbage collection. The recommended range lets the leader survive that. Stalls change only the advice: the running nodes do not pause."
     @update:model-value="setDuration"
   />
   <NumberField
     :model-value="stalls.perDay"
     label="Stalls per node"
-    note="not injected"
+    note="advice only"
     unit="/day"
     :optional="String(ASSUMED_STALLS.perDay)"
     :empty="stalls.perDay === ASSUMED_STALLS.perDay"
     :min="0"
     :max="MAX_STALLS_PER_DAY"
     :step="1"
-    tip="How often each node stalls. Stalls change only the advice: they are not injected into the running nodes."
+    tip="How often each node stalls. Stalls change only the advice: the running nodes do not pause."
     @enter="change({ perDay: $event ?? ASSUMED_STALLS.perDay })"
   />
 </template>

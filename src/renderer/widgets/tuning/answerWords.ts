@@ -72,7 +72,7 @@ export function interruptionRemark(summary: RunSummary): Remark | null {
     const text = `${asSentence(tooFewInWords(summary))} ${unfinished ?? ''}`.trim();
     return { level: 'note', brief: 'Stopped too early for a rate.', text };
   }
-  const brief = `${plural(summary.unfinished ?? 0, 'trial was', 'trials were')} unfinished.`;
+  const brief = `The run ended during ${plural(summary.unfinished ?? 0, 'trial')}.`;
   return unfinished === null ? null : { level: 'note', brief, text: unfinished };
 }
 
