@@ -33,6 +33,11 @@ export class CountedTrials {
     return [...this.#cells.values()].reduce((sum, { order }) => sum + order.unfinished, 0);
   }
 
+  /** Number of counted trials without a downtime, such as those that were cut off. */
+  get capped(): number {
+    return [...this.#cells.keys()].reduce((sum, cell) => sum + this.#log.cell(cell).summary.capped, 0);
+  }
+
   /**
    * Runs a cell's next trial, and records the trials that are then certain to count.
    *
