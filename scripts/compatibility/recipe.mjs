@@ -23,14 +23,14 @@ import { ROOT } from '../lib/project.mjs';
 const words = (line) => line.split(' ');
 
 const SIMULATED = '--engine simulation --concurrency 1 --seed 1 --latency 15 --trials 5';
+const TRAITS = '--transport tcp --blocking-writes';
+const STALLS = '--stall 200 --stalls-per-day 12 --write-rate 50';
 
 const STORED = {
-  disk: words(`measure ${SIMULATED} --persist lognormal:5:0.7`),
-  'relative-heartbeat': words(`sweep ${SIMULATED} --heartbeat 20% --vary election-timeout=150-300,300-600`),
+  traits: words(`measure ${SIMULATED} ${TRAITS} ${STALLS} --persist 5`),
+  'assumed-write': words('measure --fast --nodes 3 --latency 15 --seed 1 --trials 5'),
+  transports: words(`sweep ${SIMULATED} --loss 1% --vary transport=udp,tcp`),
 };
-
-const WRITE = { kind: 'uniform', minMs: 2, maxMs: 8 };
-const STALL = { kind: 'fixed', ms: 200 };
 
 const CLUSTER = {
   nodes: 3,
@@ -39,79 +39,73 @@ const CLUSTER = {
   heartbeatMs: 75,
   preVote: false,
   checkQuorum: false,
+  transport: 'tcp',
+  blockingWrites: false,
   latency: { kind: 'fixed', ms: 1 },
   loss: 0,
   durability: 'fsync',
   clientLoadPerSecond: 2,
-  persist: WRITE,
-  stalls: { perDay: 12, duration: STALL },
-  writesPerSecond: 50,
 };
 
 const SETTINGS = {
   cluster: CLUSTER,
-  lastLed: { ...CLUSTER, electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600 },
-  presets: [{ name: 'Own disk', cluster: CLUSTER }],
-  waitingEdits: { nodes: 5, persist: WRITE },
+  waitingEdits: { nodes: 5, blockingWrites: true },
   advisor: {
     system: 'etcd',
-    observed: { etcd: 12 },
-    observedForMs: { etcd: 7_200_000 },
     goal: { p99DowntimeMs: 9000, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: null },
+    statedGoals: [],
+    observed: {},
+    observedForMs: {},
+    pausesMs: { etcd: 2500 },
+    loggedPauses: { etcd: { stalls: 2, elections: 1, isSync: true } },
+    followsLive: false,
     form: {
       nodes: 3,
       places: null,
-      roundTripMs: 1.5,
-      roundTripP99Ms: 5,
+      roundTripMs: 1,
+      roundTripP99Ms: 2,
       persistMs: 5,
       persistP99Ms: 8,
-      copiedPersist: WRITE,
       lossPercent: 0,
       stallsPerDay: 12,
       stallMs: 200,
-      copiedStall: STALL,
       preVote: true,
       checkQuorum: true,
-      clientLoadPerSecond: 10,
-      assumesLoad: true,
+      transport: 'udp',
+      blockingWrites: true,
+      entered: ['nodes'],
     },
     presentKeys: {},
   },
 };
 
-const RELEASED_RUN = 'released/format-11/runs/2027-01-03T19-03-37Z-crash';
-
 const BORROWED = {
-  'inputs/original': RELEASED_RUN,
-  'inputs/copy': RELEASED_RUN,
-  'inputs/long.go': 'advise/configuration/hashicorp-raft/long.go',
+  'inputs/ioping.txt': 'advise/disk/ioping-writes.txt',
+  'inputs/members.metrics': 'advise/disk/members.metrics',
 };
 
 /** @type {Recipe['callsOn']} */
 function callsOn(folder) {
-  const sweep = folder('relative-heartbeat');
-  const change = String.raw`^improvements\.0\.change\.kind$`;
+  const sweep = folder('transports');
   return {
-    resumeRelative: {
-      args: words(`sweep --resume ${sweep} --heartbeat 20%`),
+    resumeTransports: {
+      args: words(`sweep --resume ${sweep}`),
       without: `${sweep}/cells/cell-0001/trials.csv`,
       table: `${sweep}/cells.csv`,
-      values: String.raw`\.(state|trials|heartbeat_ms)$`,
+      values: String.raw`\.(state|trials|transport)$`,
     },
-    predictPreVote: {
-      args: words('predict --nodes 3 --latency 0.3 --persist lognormal:5:0.7 --trials 500 --json'),
-      values: change,
+    compactSettings: {
+      args: words(`report ${folder('traits')} --csv compact --out new/compact.csv`),
+      table: 'new/compact.csv',
+      values: String.raw`\.(transport|blocking_writes|stall|stalls_per_day|writes_per_second)$`,
     },
-    predictVoter: { args: words('predict --places a+b+c+d@30 --trials 500 --json'), values: change },
-    predictDisk: {
-      args: words('predict --nodes 3 --latency 0.3 --persist 60 --pre-vote --trials 200 --json'),
-      values: change,
+    measureStalls: { args: words(`measure ${SIMULATED} ${TRAITS} ${STALLS} --json`), files: true },
+    predictUnstated: { args: words('predict --nodes 3 --latency 15 --loss 1% --trials 200 --json') },
+    predictTraits: { args: words(`predict --nodes 3 --latency 15 ${TRAITS} ${STALLS} --trials 200 --json`) },
+    adviseIoping: { args: words('advise --for etcd --nodes 3 --persist empirical:inputs/ioping.txt --json') },
+    adviseMember: {
+      args: words('advise --for etcd --nodes 3 --persist empirical:inputs/members.metrics#1 --json'),
     },
-    predictSystemDisk: { args: words('predict --system etcd --nodes 3 --persist 5 --trials 100 --json') },
-    adviseVoter: { args: words('advise --nodes 4 --latency 15 --json'), values: change },
-    adviseBound: { args: words('advise --for etcd --nodes 3 --stall 2000 --elections-per-day 1 --json') },
-    adviseLong: { args: words('advise --for hashicorp-raft --nodes 3 --present inputs/long.go --json') },
-    compareCopy: { args: words('compare inputs/original inputs/copy --json') },
   };
 }
 
