@@ -65,23 +65,25 @@ export class RangeSample {
 
   #crashesFor(size: number): number {
     const downtimesMs = this.#downtimesMs;
-    const isEnough = (sum = 0, last = -1): boolean => sum >= size && last + 1 >= FEWEST_CRASHES;
+    let work = this.#sizes.at(-1) ?? 0;
+    let splits = this.#splits.at(-1) ?? 0;
     while (
-      !isEnough(this.#sizes.at(-1), downtimesMs.length - 1) &&
+      (work < size || downtimesMs.length < FEWEST_CRASHES) &&
       this.#givenUp < Math.max(HOPELESS, downtimesMs.length / 20)
     ) {
       throwIfCancelled();
       const { downtimeMs, hasSplit, events } = this.#failovers.next(downtimesMs.length);
       downtimesMs.push(downtimeMs);
-      this.#sizes.push((this.#sizes.at(-1) ?? 0) + Math.min(this.#mostWork, events / USUAL_EVENTS));
-      this.#splits.push((this.#splits.at(-1) ?? 0) + Number(hasSplit));
+      this.#sizes.push((work += Math.min(this.#mostWork, events / USUAL_EVENTS)));
+      this.#splits.push((splits += Number(hasSplit)));
       if (downtimeMs === Infinity) this.#givenUp += 1;
     }
-    return this.#sizes.findIndex(isEnough) + 1 || downtimesMs.length;
+    const last = this.#sizes.findIndex((sum, at) => sum >= size && at + 1 >= FEWEST_CRASHES);
+    return last + 1 || downtimesMs.length;
   }
 
   #summarise(crashes: number): RangeEstimate {
-    const sorted = Float64Array.from(this.#downtimesMs.slice(0, crashes)).sort();
+    const sorted = new Float64Array(this.#downtimesMs.slice(0, crashes)).sort();
     const ended = sorted.includes(Infinity) ? sorted.subarray(0, sorted.indexOf(Infinity)) : sorted;
     const samples = ascending(ended);
     const at = (p: number): number => quantile(samples, Math.min(1, p), crashes - ended.length) ?? Infinity;

@@ -14,12 +14,18 @@ import { namesIn, noSuchRun, RUN_FILES, runFolderOf } from './folder';
 import { openRun, type OpenRun } from './openRun';
 import { originOf } from './runFiles';
 import { readTrials } from './readTrials';
+import { sharedTitleOf, sharingSettings } from './sharedSettings';
 import { withStoredFacts } from './summaryFile';
 
 /** Lists the runs in `runsFolder`, newest first. Skips other and unreadable folders. @throws LabError `io` */
 export async function listRuns(runsFolder: string): Promise<RunInfo[]> {
+  const schema = sharingSettings();
+  const infoOf = async (runId: string): Promise<RunInfo> => {
+    const run = await openRun(runsFolder, runId, schema);
+    return { ...(await headOf(run, sharedTitleOf)), ...(await stateOfRun(run)) };
+  };
   const runs = await inSlices(await namesIn(runsFolder), (name) =>
-    isResult(join(runsFolder, name), 'run') ? runInfo(runsFolder, name).catch(() => null) : null,
+    isResult(join(runsFolder, name), 'run') ? infoOf(name).catch(() => null) : null,
   );
   return runs.filter((run) => run !== null).sort(newestFirst);
 }

@@ -1,12 +1,7 @@
 import { statSync } from 'node:fs';
 import { sep } from 'node:path';
-import { z } from 'zod';
-import { cached } from '../../shared/basics/cache';
-import type { Experiment } from '../../shared/experiment/experiment';
-import { experimentFields, seedSchema } from '../../shared/experiment/fields';
-import { storedExperimentSchema } from '../../shared/migrations/experiment';
+import type { z } from 'zod';
 import type { RunHead, RunInfo } from '../../shared/results/runs/run';
-import { titleOfRun } from '../../shared/results/runs/title';
 import { inSlices } from '../basics/inSlices';
 import type { RunSource } from './catalog';
 import { stateOfRun } from './damage';
@@ -15,6 +10,7 @@ import { headOf, newestFirst } from './library';
 import { openRun, type OpenRun } from './openRun';
 import { isResult } from './recognise';
 import { experimentFileSchema, type ExperimentFile } from './runFiles';
+import { sharedTitleOf, sharingSettings } from './sharedSettings';
 
 const STAMPED_FILES = [RUN_FILES.experiment, RUN_FILES.about, RUN_FILES.summary, RUN_FILES.trials];
 
@@ -60,14 +56,6 @@ export function runsIn(runsFolder: string): RunSource {
   };
 }
 
-/** The titles of unnamed runs, by the `cluster` object that runs of equal settings share. */
-const titles = new WeakMap<object, string>();
-
-function sharedTitleOf(experiment: Experiment): string {
-  if (experiment.name !== experiment.kind) return titleOfRun(experiment);
-  return cached(titles, experiment.cluster, () => titleOfRun(experiment));
-}
-
 function stampOf(folder: string): string {
   try {
     return STAMPED_FILES.map((file) => {
@@ -77,22 +65,4 @@ function stampOf(folder: string): string {
   } catch {
     return 'unreadable';
   }
-}
-
-/**
- * Returns a schema of experiment.json that validates equal settings once, and lets their runs share one copy. Most runs
- * differ from some other run only in seed or name, and validation takes longer than reading.
- */
-function sharingSettings(): z.ZodType<ExperimentFile> {
-  const parsed = new Map<string, Experiment | undefined>();
-  const own = z.looseObject({ seed: seedSchema, name: experimentFields.shape.name.unwrap() });
-  const shared = own.transform(({ seed, name, ...settings }, context) => {
-    const key = JSON.stringify(settings);
-    if (!parsed.has(key)) parsed.set(key, storedExperimentSchema.safeParse(settings).data);
-    const experiment = parsed.get(key);
-    if (experiment !== undefined) return { ...experiment, seed, name };
-    context.addIssue({ code: 'custom', message: 'invalid settings' });
-    return z.NEVER;
-  });
-  return experimentFileSchema.extend({ experiment: z.union([shared, storedExperimentSchema]) });
 }

@@ -50,7 +50,7 @@ export class LastMessages {
   readonly #notices: number[][] = [];
   readonly #received: Received = { heardMs: 0, laterMs: [], missing: 0, completeMs: Infinity };
   /** The messages of the current draw, if later ones can wait for earlier ones. */
-  readonly #stream: Streamed[] | null;
+  #stream: Streamed[] | null;
   /** With blocking writes, when each of the last commands and all before it are durable at the leader, latest first. */
   readonly #durableMs: number[];
   #heartbeatMs = 0;
@@ -134,15 +134,18 @@ export class LastMessages {
   #receiveInOrder(stream: Streamed[]): void {
     const received = this.#received;
     received.heardMs = -Infinity;
-    received.laterMs.length = 0;
+    if (received.laterMs.length > 0) received.laterMs.length = 0;
+    // Heartbeats are drawn latest first, and sorting them would take a fifth of the simulation's time.
+    if (this.#commandsEveryMs === Infinity) stream.reverse();
+    else stream.sort((a, b) => a.sentMs - b.sentMs);
     let latestMs = -Infinity;
-    for (const { atMs, isCommand } of stream.sort((a, b) => a.sentMs - b.sentMs)) {
+    for (const { atMs, isCommand } of stream) {
       if (atMs > latestMs) this.#arrive((latestMs = atMs));
       if (!isCommand || latestMs <= this.#quietMs) continue;
       received.missing += 1;
       received.completeMs = latestMs;
     }
-    stream.length = 0;
+    this.#stream = [];
   }
 
   #isSilent(): boolean {

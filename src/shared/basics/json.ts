@@ -8,6 +8,8 @@ import { MAX_DEPTH, MAX_TOKENS, tooDeep, tooMany } from './limits';
  * @throws LimitError if a limit is exceeded, or SyntaxError if the JSON is invalid
  */
 export function parseLimitedJson(text: string, name: string, maxValues = MAX_TOKENS): unknown {
+  // Most texts are too small to exceed a limit, and a list of runs reads thousands of them.
+  if (text.length <= maxValues && (text.match(/[[{]/g)?.length ?? 0) <= MAX_DEPTH) return JSON.parse(text);
   let depth = 0;
   let values = 0;
   let isQuoted = false;

@@ -61,7 +61,8 @@ export function drawResentAfterMs(
   retransmission: Retransmission,
   isLost: (afterMs: number) => boolean,
 ): number {
-  let losses = 0;
+  if (!isLost(0)) return 0;
+  let losses = 1;
   while (losses < MOST_LOSSES && isLost(resentAfterMs(retransmission, losses))) losses += 1;
   return resentAfterMs(retransmission, losses);
 }

@@ -35,6 +35,7 @@ export function innerLinksInWords(links: OwnConditions['links'], partition: Part
 
 /** Summarises link conditions: `A isolated, partition BC / DE, B→C cut`. */
 export function linksInWords(links: OwnConditions['links'], nodes: readonly NodeId[]): string {
+  if (links.length === 0) return '';
   const partition = partitionOf(links, nodes);
   return listed([partitionInWords(partition), innerLinksInWords(links, partition)]);
 }
