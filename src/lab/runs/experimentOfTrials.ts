@@ -11,6 +11,7 @@ import { crashOf, experimentSchema, type Experiment } from '../../shared/experim
 import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { storedExperimentSchema } from '../../shared/migrations/experiment';
+import { latencyInFull } from '../../shared/migrations/trials';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { columnOf, type CsvValue } from '../../shared/basics/csv';
@@ -101,6 +102,7 @@ function contradictionOf({ experiment, thinned }: ExperimentCopy, file: TrialsFi
       found: plainValue(String(first[field])),
       wanted: plainValue(String(expected[field])),
     })),
+    { name: 'latency', found: thinned ? null : valueIn(fields, 'latency'), wanted: latencyInFull(cluster) },
     ...INNER_COLUMNS.map(({ name, of }) => ({ name, found: valueIn(fields, name), wanted: of(experiment) })),
     // A spreadsheet reads a text such as 1000:20 as a time, and thinning can change the label of a delay.
     ...APPENDED_COLUMNS.map(({ name, of }) => ({
@@ -129,7 +131,7 @@ function valueIn(fields: SettingFields, column: string): CsvValue {
 
 function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile): RecoveredExperiment {
   const first = row.trial;
-  const { unknown: unknownLinks, ...links } = linksOf(row);
+  const { unknown: unknownLinks, ...links } = linksOf(fields.get('latency')?.text ?? first.latency, row.line);
   const cluster: Record<string, unknown> = {
     ...DEFAULT_SETTINGS,
     nodes: first.nodes,
@@ -197,13 +199,13 @@ interface Links extends Pick<ClusterSettings, 'latency' | 'places'> {
 }
 
 /** Parses the `latency` column. A setting with measured delays is unknown, because their label omits the values. */
-function linksOf({ trial, line }: TrialRow): Links {
+function linksOf(field: string, line: number): Links {
   const isLabel = (text: string): boolean => /(empirical|histogram)\(/.test(text);
-  const [within = '', ...rest] = trial.latency.split(/ (?!median=)/);
+  const [within = '', ...rest] = field.split(/ (?!median=)/);
   const sites = rest.join(' ');
   try {
     const places = isLabel(sites) ? null : parsePlaces(sites);
-    const latency = places === null && !isLabel(sites) ? trial.latency : within;
+    const latency = places === null && !isLabel(sites) ? field : within;
     return {
       latency: isLabel(latency) ? DEFAULT_SETTINGS.latency : parseDistribution(latency),
       ...(places !== null && { places }),

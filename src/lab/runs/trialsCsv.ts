@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { columnOf, csvRows, textOfCsv, type CsvValue } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
-import { withLatencyLabel } from '../../shared/migrations/trials';
+import { latencyAsLabel } from '../../shared/migrations/trials';
 import {
   SPLIT_VOTE_COLUMN,
   TRIAL_COLUMNS,
@@ -161,12 +161,17 @@ export class TrialReader {
 
   #take(at: number, text: string, column: TrialColumn | undefined): void {
     this.#texts[at] = text;
-    if (column !== undefined) this.#changed.set(column.field, valueIn(column, text));
-    else this.#takeSetting(this.#header[at] ?? '', textOfCsv(text.trim()));
+    const name = this.#header[at] ?? '';
+    if (column?.field === 'latency') {
+      const { label, samples } = latencyAsLabel(textOfCsv(text));
+      this.#changed.set('latency', label);
+      this.#takeSetting(name, samples);
+    } else if (column !== undefined) this.#changed.set(column.field, valueIn(column, text));
+    else if (SETTING_COLUMN_NAMES.includes(name) || END_COLUMN_NAMES.includes(name))
+      this.#takeSetting(name, textOfCsv(text.trim()));
   }
 
   #takeSetting(column: string, text: string): void {
-    if (!SETTING_COLUMN_NAMES.includes(column) && !END_COLUMN_NAMES.includes(column)) return;
     const settings = new Map(this.#settings);
     if (text === '') settings.delete(column);
     else settings.set(column, text);
@@ -219,8 +224,7 @@ function placesIn(header: readonly string[]): (TrialColumn | undefined)[] {
 }
 
 /** Parses a CSV field by its column's type. Invalid input is returned as text, for the schema to reject. */
-function valueIn({ field, holds, mayBeEmpty }: TrialColumn, text: string): unknown {
-  if (field === 'latency') return withLatencyLabel(textOfCsv(text));
+function valueIn({ holds, mayBeEmpty }: TrialColumn, text: string): unknown {
   if (holds === 'text' || holds === 'word') {
     const written = holds === 'word' ? text.trim() : text;
     return written === '' && mayBeEmpty ? null : textOfCsv(written);

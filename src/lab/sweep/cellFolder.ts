@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import { storedSize } from '../basics/inputFile';
 import { removePath } from '../../node/storage/busyFiles';
+import { withSafeDecimals } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -124,7 +125,9 @@ export class CellFolder {
       this.#writer = new TrialWriter({ ...settings, first: settings.later });
     }
     const terms = termsBefore(trials.length, (await this.#text('terms')) ?? '');
-    await this.#cut('terms', terms, TERMS_HEADER);
+    const safe = withSafeDecimals(terms);
+    if (safe === terms) await this.#cut('terms', terms, TERMS_HEADER);
+    else await writeWhole(this.#of('terms'), safe);
     return trials;
   }
 
