@@ -7,7 +7,6 @@ import { useSweepStore } from '../state/experiments/sweepStore';
 import { useRunsStore } from '../state/runs/runsStore';
 import { useSafetyStore } from '../state/safety/safetyStore';
 import { useScenarioStore } from '../state/scenario/scenarioStore';
-import { useToastStore } from '../state/view/toastStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
@@ -31,7 +30,6 @@ const picking = (id: string): Omit<LabAction, 'title' | 'about'> => ({
 
 export function openActions() {
   const view = useViewStore();
-  const toasts = useToastStore();
   const runs = useRunsStore();
   const form = useDraftStore();
   const sweeps = useSweepStore();

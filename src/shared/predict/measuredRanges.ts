@@ -73,15 +73,15 @@ export function measuredFigures(
   target: number | null,
 ): Pick<JudgedRange, 'splits' | 'p50Ms' | 'p99' | 'lacksTarget'> {
   const bounds = downtimeIntervals.p99;
-  const isBeyondCap = capped > 0 && bounds?.low === null;
+  const isBeyondCap = capped > 0 && bounds.low === null;
   return {
     // With many unknown outcomes the rate has no value, and its wide interval keeps the range from winning on it.
     splits: { ...splitVoteRate, value: splitVoteRate.successes / Math.max(1, splitVoteRate.n) },
     p50Ms: downtimeMs.p50 ?? Infinity,
     p99: {
       value: downtimeMs.p99 ?? Infinity,
-      low: isBeyondCap ? Infinity : (bounds?.low ?? 0),
-      high: bounds?.high ?? BEYOND_LONGEST * (downtimeMs.max ?? Infinity),
+      low: isBeyondCap ? Infinity : (bounds.low ?? 0),
+      high: bounds.high ?? BEYOND_LONGEST * (downtimeMs.max ?? Infinity),
     },
     lacksTarget: target !== null && verdictOn(splitVoteRate, target) !== 'met',
   };

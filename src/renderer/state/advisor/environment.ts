@@ -182,14 +182,14 @@ export function withPlaces(
 }
 
 /**
- * Enters the median round trip. The p99 counts as entered only if it was before. One that was copied from Live keeps its
- * ratio to the median, so that a constant latency gains no tail.
+ * Enters the median round trip. The p99 counts as entered only if it was before. Otherwise it keeps its
+ * ratio to the median, as on the command line, and a constant latency from Live gains no tail.
  */
 export function withRoundTrip(form: EnvironmentForm, roundTripMs: number): EnvironmentForm {
   const isCopied = form.copiedLatency !== undefined;
   const assumesTail = isCopied || form.assumesTail === true || !form.entered?.includes('latency');
   const ratio = form.roundTripMs === 0 ? 1 : form.roundTripP99Ms / form.roundTripMs;
-  const roundTripP99Ms = isCopied ? ratio * roundTripMs : form.roundTripP99Ms;
+  const roundTripP99Ms = assumesTail ? ratio * roundTripMs : form.roundTripP99Ms;
   return withEntered(
     { ...form, roundTripMs, roundTripP99Ms, assumesTail, copiedLatency: undefined },
     'latency',

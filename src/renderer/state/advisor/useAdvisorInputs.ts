@@ -3,7 +3,6 @@ import { withTraits } from '../../../shared/cluster/traits';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import {
   DEFAULT_GOAL,
-  FAILOVER_GOALS,
   type AdviceGoal,
   type AdviceRequest,
   type FailoverGoal,
