@@ -38,7 +38,7 @@ export function inWords(measured: Measured): string {
     `${((100 * clean) / trials).toFixed(1)}% clean`,
     `${addedDelay?.meanMs.toFixed(2) ?? 'n/a'} ms added`,
     `${perSecond(measured).toFixed(1)}/s`,
-    ...(stretch > 1 ? [`clocks ${stretch} × slower`] : []),
+    ...(stretch > 1 ? [`${stretch}× slow motion`] : []),
   ].join(', ');
 }
 

@@ -942,9 +942,17 @@ function chartsOf(trials: readonly TrialRecord[]): Pick<RunData, 'spread' | 'rat
   return { spread: spreadOf(sorted, trials.length), rates: rates.points };
 }
 
+const UNBOUNDED = { p50: { low: null, high: null }, p99: { low: null, high: null } };
+
 export function summaryOf(trials: readonly TrialRecord[]): RunSummary {
   const clean = trials.filter((trial) => trial.clean);
-  return { ...statisticsOf(trials), clean: clean.length, cleanOnly: statisticsOf(clean), runFolder: null };
+  return {
+    ...statisticsOf(trials),
+    clean: clean.length,
+    cleanOnly: statisticsOf(clean),
+    downtimeIntervals: UNBOUNDED,
+    runFolder: null,
+  };
 }
 
 function statisticsOf(trials: readonly TrialRecord[]): TrialStatistics {
@@ -1013,6 +1021,7 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
               downtimeMs: quantilesOf(downtimesMs),
               clean: elections,
               cleanOnly: statisticsOf([]),
+              downtimeIntervals: UNBOUNDED,
               runFolder: null,
             },
             downtimesMs,

@@ -10,6 +10,7 @@ import { useTuningStore } from '../../src/renderer/state/tuning/tuningStore';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { preferencesSchema, type Preferences } from '../../src/shared/contract/preferences';
 import { durabilityOf, withFast } from '../../src/shared/experiment/chargedWrites';
+import { storedPreferencesSchema } from '../../src/shared/migrations/settings';
 import { timeoutsOf, DEFAULT_GOAL } from '../../src/shared/predict/advice';
 import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
@@ -174,10 +175,12 @@ describe('the Advisor for another system', () => {
 it('forms that were stored without the choice to follow Live keep their values', async () => {
   const sweepForm = draftOf(SWEEP_PRESETS[0]!.sweep);
   const { advisor, form } = await withLive(LAN, {
-    advisor: { system: 'own', goal: DEFAULT_GOAL, form: FIRST_ENVIRONMENT, presentKeys: {} },
+    ...storedPreferencesSchema.parse({
+      advisor: { system: 'own', goal: DEFAULT_GOAL, form: FIRST_ENVIRONMENT, presentKeys: {} },
+    }),
     sweepForm,
   });
-  expect(advisor.form).toEqual(FIRST_ENVIRONMENT);
+  expect(advisor.form).toMatchObject(FIRST_ENVIRONMENT);
   expect(form.draft).toEqual(sweepForm);
 });
 

@@ -75,7 +75,7 @@ describe('Try it live', () => {
     });
     await tryLive(() => ({ ...FIRST_ENVIRONMENT, checkQuorum: false }));
     expect(text()).toMatch(
-      /3 ms \(p99 15\) is the Advisor’s assumption.*The ranges per node are removed.*The client load is off.*Lease reads are off/,
+      /1 ms \(p99 5\.1\) is the Advisor’s assumption.*The ranges per node are removed.*The client load is off.*Lease reads are off/,
     );
   });
 });

@@ -46,9 +46,9 @@ it.each(Object.entries(MANUAL_PAGES))(
 );
 
 it('the table of defaults has the environment that the Advisor assumes', () => {
-  const { roundTripMs, roundTripP99Ms, lossPercent, persistMs, persistP99Ms } = FIRST_ENVIRONMENT;
+  const { roundTripMs, roundTripP99Ms, persistMs, persistP99Ms } = FIRST_ENVIRONMENT;
   expect(read('docs/inputs.md').replaceAll(/ +/g, ' ')).toContain(
-    `| The Advisor for a system | ${roundTripMs / 2} ms, p99 ${roundTripP99Ms / 2} ms, with ${lossPercent}% loss | ${persistMs} ms, p99 ${persistP99Ms} ms |`,
+    `the Advisor for a system | ${roundTripMs / 2} ms, p99 ${roundTripP99Ms / 2} ms | ${persistMs} ms, p99 ${Math.round(persistP99Ms)} ms |`,
   );
 });
 

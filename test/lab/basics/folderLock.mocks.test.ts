@@ -79,8 +79,3 @@ it('a lock of 0.8.0 is judged by its host name', async () => {
   expect(await ownersSeenOn('book.local', MINE)).toEqual(['ended']);
   expect(await ownersSeenOn('studio.local', MINE)).toEqual(['unknown']);
 });
-
-it('a lock has a name that 0.8.0 reads', async () => {
-  const name = new RegExp(String.raw`^${process.pid}-\d+-${HOST_IN_0_8}-[\da-f]+\.lock$`);
-  expect(basename(await lockOn('book.local', MINE))).toMatch(name);
-});

@@ -100,7 +100,7 @@ describe('expected spurious elections', () => {
     const links = [{ from: 1, to: 2, cut: false, delay: parseDistribution('40') }];
     expect(expectedSpurious(clusterWith({ links }), running(2))).toEqual({
       rate: null,
-      basis: ['Known only when all nodes and links are identical. Here: A→B delay 40 ms.'],
+      basis: ['Known only when all nodes and links are identical. Here: A→B latency 40 ms.'],
     });
   });
 

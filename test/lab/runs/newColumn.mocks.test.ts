@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { rowSettings } from '../../../src/lab/runs/settingColumns';
 import { TRIALS_COLUMN_NAMES, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { TrialWriter } from '../../../src/lab/runs/trialWriter';
-import { upgradedTrials } from '../../../src/lab/runs/upgradeTrials';
+import { upgradedRows } from '../../../src/lab/runs/upgradeTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { trialWith } from '../trial/trials';
@@ -44,8 +44,8 @@ it.each([1, 2, 3, 4, 5])(
     onTestFinished(() => rm(folder, { recursive: true }));
     const path = join(folder, 'trials.csv');
     await writeFile(path, csv.replaceAll(new RegExp(`(,\\w*){${count}}\r\n`, 'g'), '\r\n'));
-    let upgraded = '';
-    for await (const piece of upgradedTrials(path, run)) upgraded += String(piece);
+    let upgraded = TRIALS_HEADER;
+    for await (const piece of upgradedRows(path, run)) upgraded += String(piece);
     expect(upgraded).toBe(csv);
   },
 );

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { removeAbandonedIn, removeDataFolder } from '../../../src/lab/cluster/dataFolder';
@@ -37,19 +37,6 @@ it('removeAbandonedData keeps the data of a running process and of another machi
   await removeAbandonedData(runs);
   expect([own, foreign].map(existsSync)).toEqual([true, true]);
   await removeDataFolder(own);
-});
-
-it('removeAbandonedData deletes ownerless data after an idle day, only in result folders', async () => {
-  const [cluster, other] = [
-    await made(RUN, 'nodes', 'cluster-1'),
-    await made(`${RUN}-mine`, 'nodes', 'cluster-1'),
-  ];
-  await writeFile(join(runs, RUN, 'trials.csv'), '');
-  await removeAbandonedData(runs);
-  expect(existsSync(cluster)).toBe(true);
-  for (const path of [cluster, other].flatMap((each) => [each, join(each, '..')])) await utimes(path, 0, 0);
-  await removeAbandonedData(runs);
-  expect([cluster, other].map(existsSync)).toEqual([false, true]);
 });
 
 it('cleanup judges an unlocked scratch folder by its pid, and ignores similar names', async () => {

@@ -16,6 +16,7 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { runLine } from '../../../src/main/cli/printed/library';
 import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { unfinishedInWords } from '../../../src/shared/results/runStatistics';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { folderForTest } from '../../folders';
 
@@ -85,6 +86,14 @@ it('the number of unfinished trials survives loading, and adds up in a pool', as
   expect((await poolTrials(runs.slice(2))).summary).not.toHaveProperty('unfinished');
 });
 
+it('the end of a run is remarked on only if a trial that it cut off may count', () => {
+  expect(unfinishedInWords({ unfinished: 23, capped: 0 })).toBeNull();
+  expect(unfinishedInWords({ capped: 2 })).toBeNull();
+  expect(unfinishedInWords({ unfinished: 23, capped: 2 })).toMatch(
+    /^The run ended during 23 trials\. Any that/,
+  );
+});
+
 it.each([
   ['no rate for a handful of trials before a stop', 19, true, false],
   ['the rate of a longer stopped run', 20, true, true],
@@ -95,7 +104,7 @@ it.each([
   for (const shown of [summaryAsText(summary, file.experiment), runReportPage(report)]) {
     expect(shown.includes(`stopped after ${trials} trials; a rate needs 20`)).toBe(!hasRate);
     expect(new RegExp(`% · \\d+ of ${trials}\\b`).test(shown)).toBe(hasRate);
-    expect(shown.includes('1 trial was unfinished')).toBe(isStopped);
+    expect(shown).not.toContain('The run ended during');
   }
   expect(runLine(await runInfo(runsFolder, runId)).includes('split votes n/a')).toBe(!hasRate);
   expect(summaryAsJson(summary)['unfinished']).toBe(isStopped ? 1 : undefined);

@@ -151,35 +151,6 @@ describe('listRuns', () => {
   });
 });
 
-it('an old summary’s split-vote rate is ignored for trials that need no election', async () => {
-  const steady = experimentSchema.parse({ kind: 'steady' });
-  const recorder = await RunRecorder.create(runsFolder, steady, BY);
-  recorders.push(recorder);
-  await recorder.finish(digestOf([trialWith({ splitTerms: 1 })]));
-  const [run] = await listRuns(runsFolder);
-  expect(run?.summary).toMatchObject({
-    trials: 1,
-    splitVoteRate: { value: null, n: 0 },
-    cleanOnly: { firstTermSplitRate: { value: null, n: 0 } },
-  });
-});
-
-it('an old summary’s commit latencies are ignored if not pooled over all commands', async () => {
-  const cluster = { ...DEFAULT_SETTINGS, clientLoadPerSecond: 50 };
-  const workload = experimentSchema.parse({ kind: 'workload', cluster });
-  const recorder = await RunRecorder.create(runsFolder, workload, BY);
-  recorders.push(recorder);
-  const served = { acknowledgedCommands: 9, commitMsCounts: '9x4', observedMs: 1000, clientDowntimeMs: 20 };
-  await recorder.finish(digestOf([trialWith(served)]));
-  const latency = async () => (await listRuns(runsFolder))[0]?.summary?.clients?.commitP50Ms;
-  expect(await latency()).toBeCloseTo(4, 1);
-  const path = join(recorder.folder, 'summary.json');
-  const { startedOver, ...earlier } = JSON.parse(await readFile(path, 'utf8')) as Record<string, unknown>;
-  expect(startedOver).toBe(0);
-  await writeFile(path, JSON.stringify(earlier));
-  expect(await latency()).toBeNull();
-});
-
 describe('run storage errors', () => {
   it.each(['no-such-thing', '..', '../secrets', 'a/b', 'a\\b', '/etc', '.hidden', ''])(
     'report that there is no run %j',

@@ -6,7 +6,7 @@ import { summarise } from '../../../src/lab/trial/summary';
 import { winnersOf } from '../../../src/shared/results/wins';
 import { parseExperiment } from '../../../src/shared/sweep/experimentFile';
 
-const simulated = (yaml) => parseExperiment(`engine: simulation\n${yaml}`, 'test.yaml', () => undefined);
+const simulated = (yaml) => parseExperiment(`engine: simulation\n${yaml}`, 'test.yaml');
 const trialsOf = (experiment, from?, to?) =>
   Array.from(simulateTrials({ experiment }, from, to), ({ trial }) => trial);
 
@@ -42,7 +42,7 @@ describe('the leader of a simulated trial', () => {
   it.each([0, 2])(
     'is a node that times out between heartbeats and so deposes all others, at a load of %i',
     (load) => {
-      const cluster = `cluster: { latency: 1, clientLoadPerSecond: ${load} }`;
+      const cluster = `cluster: { latency: 1, heartbeatMs: 75, clientLoadPerSecond: ${load} }`;
       const conditions = 'conditions: { nodeTimeouts: [{ node: 2, range: 20-30 }] }';
       const trials = trialsOf(simulated(`${cluster}\n${conditions}\ntrials: 30`));
       expect(trials.filter(({ oldLeader }) => oldLeader === 2).length).toBeGreaterThanOrEqual(27);

@@ -14,7 +14,11 @@ const finished = (from: number, to: number): FinishedTrial[] =>
   }));
 
 /** Of downtime nothing is known. */
-const of = (trials: number, splits: number): TrialCounts => ({ trials, splits, interval: () => null });
+const of = (trials: number, splits: number): TrialCounts => ({
+  trials,
+  splits,
+  interval: () => ({ low: null, high: null }),
+});
 
 const numbers = (trials: readonly FinishedTrial[]): number[] => trials.map(({ trial }) => trial.trial);
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i);
@@ -106,7 +110,7 @@ describe('a precision target', () => {
         const { low, high } = summarise(
           even(0, trials).map(({ trial }) => trial),
           null,
-        ).downtimeIntervals!.p50;
+        ).downtimeIntervals.p50;
         return (high! - low!) / 2;
       };
       expect(widthAfter(one!.trials)).toBeLessThanOrEqual(5);

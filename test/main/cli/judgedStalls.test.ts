@@ -8,7 +8,7 @@ import { raftLab } from './raftLab';
 
 const folder = folderForSuite();
 const CLUSTER = `--engine simulation --latency 1 --persist 1 --trials 150 --out ${folder}`;
-const NOT_INJECTED = /judged, not injected/g;
+const NOT_INJECTED = /No node stalled in these trials/g;
 
 async function measured(flags) {
   const { out, err } = await raftLab(`measure --json ${CLUSTER} ${flags}`);

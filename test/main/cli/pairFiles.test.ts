@@ -96,7 +96,7 @@ describe('an experiment or sweep file', () => {
 cluster: { latency: ${file} }
 conditions: { links: [{ from: 1, to: 2, delay: ${file} }], slowDisks: [{ node: 1, delay: ${file} }] }`;
     const read = vi.fn((_: string, use: string) => samples([use === 'latency' ? 1 : 2]));
-    expect(parseExperiment(text, 'a.yaml', undefined, undefined, read)).toMatchObject({
+    expect(parseExperiment(text, 'a.yaml', undefined, read)).toMatchObject({
       name: file,
       cluster: { latency: samples([1]) },
       conditions: { links: [{ delay: samples([1]) }], slowDisks: [{ delay: samples([2]) }] },
@@ -109,7 +109,7 @@ conditions: { links: [{ from: 1, to: 2, delay: ${file} }], slowDisks: [{ node: 1
   it('reads the files of an axis, as --vary does', () => {
     const values = `none,a+a+b@a:b=empirical:../pings/near.txt,${pair('tail.txt')}`;
     const text = JSON.stringify({ base: { cluster: { nodes: 3 } }, axes: [{ parameter: 'places', values }] });
-    const { axes } = parseSweep(text, 'a.yaml', undefined, {}, {}, fileReader(at('pings', 'a.yaml')).read);
+    const { axes } = parseSweep(text, 'a.yaml', {}, {}, fileReader(at('pings', 'a.yaml')).read);
     expect(axes[0].values).toEqual(['none', IN_FULL, IN_FULL.replace('29', '90')]);
     expect(sweepIn('--vary', `places=none,${pair('near.txt')},${pair('tail.txt')}`).axes).toEqual(axes);
   });

@@ -30,8 +30,10 @@ describe('a heartbeat given as a percentage', () => {
     expect(out).toMatch(/1000-2000 .* 4[12]\d per day/);
   });
 
-  it('resumes a sweep of version 0.8.0 with the time that it began with', async () => {
-    const { code, out } = await resumed(sweepIn(`${FLAGS} --heartbeat 75`), '--heartbeat 50%');
+  it('resumes a sweep of version 0.8.0 with the time that it began with, but not with its percentage', async () => {
+    const stored = sweepIn(`${FLAGS} --heartbeat 75`);
+    expect((await resumed(stored, '--heartbeat 50%')).err).toContain('Resume it without --heartbeat');
+    const { code, out } = await resumed(stored, '--engine simulation');
     expect([code, out]).toEqual([0, expect.stringContaining('· heartbeat 75 ms ·')]);
   });
 

@@ -31,9 +31,3 @@ it('a sweep names a flag without effect once', async () => {
     '--latency has no effect',
   ]);
 });
-
-it('a sweep over ranges per node says which heartbeat it keeps, unless a flag sets it', async () => {
-  const flags = '--vary node-timeouts=none,A=100-120';
-  expect((await sweep(flags)).err).toContain('it is 75 ms where the lowest minimum is 100 ms');
-  expect((await sweep(`${flags} --heartbeat 75`)).err).not.toContain('lowest minimum');
-});

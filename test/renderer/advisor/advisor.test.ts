@@ -173,6 +173,9 @@ describe('the advisor screen', () => {
 
   it('retunes the live cluster to the recommendation, with the environment’s delay and loss, and shows it', async () => {
     await openAdvisor();
+    await click(open.button('Three zones'));
+    vi.advanceTimersByTime(400);
+    await settle();
     await click(open.button('Try it live'));
     const change = open.lab.calls.find(({ name }) => name === 'retune')?.argument;
     expect(change).toMatchObject({
@@ -215,7 +218,7 @@ describe('the advisor screen', () => {
     await measure();
     expect(open.lab.cluster!.settings.clientLoadPerSecond).toBe(0);
     const { persist } = questions()[0]!.environment;
-    expect(persist).toMatchObject({ kind: 'lognormal', medianMs: 3 });
+    expect(persist).toMatchObject({ kind: 'lognormal', medianMs: 1 });
     expect(open.lab.cluster!.settings.persist).toEqual(persist);
     expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100 });
   });
@@ -326,7 +329,7 @@ describe('the environment form', () => {
     expect(environment.loss).toBe(0.01);
     expect(environmentOf({ ...FIRST_ENVIRONMENT, roundTripP99Ms: 1 }).latency).toEqual({
       kind: 'fixed',
-      ms: 0.75,
+      ms: 0.5,
     });
   });
 });

@@ -38,7 +38,7 @@ describe('the advisor screen with sites', () => {
   });
 
   it('gives the live cluster the links that the advice assumed', async () => {
-    await type(open.field('Round trip, p99'), '21.5');
+    await type(open.field('Round trip, p99'), '21');
     vi.advanceTimersByTime(400);
     await settle();
     const { places } = useAdvisorStore().advice!.request.environment;
@@ -49,6 +49,7 @@ describe('the advisor screen with sites', () => {
 
   it('says that a p99 below the median has no effect', async () => {
     expect(open.text()).not.toContain('has no effect');
+    await type(open.field('Round trip, p99'), '5');
     await type(open.field('Round trip, median'), '140');
     expect(open.text()).toContain('The p99 round trip has no effect');
   });

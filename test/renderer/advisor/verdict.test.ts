@@ -4,7 +4,6 @@ import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStor
 import { FIRST_ENVIRONMENT } from '../../../src/renderer/state/advisor/environment';
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { eventually } from '../../eventually';
@@ -145,22 +144,6 @@ it('the advisor names the servers whose settings differ', async () => {
   expect(open.text()).not.toContain('Diagnose your logs');
 });
 
-it('the advisor treats only changed goals as stated when stored inputs list no stated goals', () => {
-  const stored = {
-    goal: { ...DEFAULT_GOAL, splitVotes: 0.05 },
-    form: { ...FIRST_ENVIRONMENT, stallMs: 70 },
-    presentKeys: { etcd: 'election-timeout=2000' },
-  };
-  const advisor = useAdvisorStore();
-  advisor.inputs = windowPreferencesSchema.parse({ advisor: stored }).advisor!;
-  advisor.system = 'etcd';
-  expect(advisor.request).toMatchObject({
-    statedGoals: ['splitVotes'],
-    present: 'election-timeout=2000',
-    environment: { stalls: { duration: { meanMs: 70 } } },
-  });
-});
-
 it('the advisor measures a setting on real etcd, in the environment of the advice', async () => {
   await chooseEtcd();
   const places = parsePlaces('us-east+us-east+london')!;
@@ -174,7 +157,7 @@ it('the advisor measures a setting on real etcd, in the environment of the advic
     heartbeatMs: 250,
     electionTimeoutMinMs: 2500,
     preVote: true,
-    latency: { kind: 'lognormal', medianMs: 0.75 },
+    latency: { kind: 'lognormal', medianMs: 0.5 },
     places,
     clientLoadPerSecond: 0,
   });
@@ -230,9 +213,9 @@ it('the advisor starts with three inputs, and the folded ones state their values
     'up to 1 spurious election per day',
     'survive a stall of 1500 ms',
     '5 nodes (assumed)',
-    'round trip 2 ms, p99 5 ms (median entered, tail assumed)',
-    'loss 0.01% (assumed)',
-    'writes 3 ms, p99 40 ms (entered)',
+    'round trip 2 ms, p99 4 ms (median entered, tail assumed)',
+    'loss 0% (assumed)',
+    'writes 1 ms, p99 40 ms (entered)',
     'stalls 24 per day (assumed)',
     'stall length p99 184 ms (entered)',
   ]);

@@ -198,6 +198,6 @@ it('shows a slowed cluster in its own time, and the live cluster before it in re
     [6000, 0],
   ]);
   expect(historySvg(scene, 2400, 170).body.flatMap(wordsIn)).toContain(
-    'a separate, measured cluster, on its 4 × slower clock: last 6 s of 8',
+    'a separate, measured cluster, in 4× slow motion: last 6 s of 8',
   );
 });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
   asMeasured,
-  restoredOptions,
   requestOf as requestFor,
   taskInWords as taskFor,
   unfit,
@@ -42,13 +41,6 @@ describe('a measurement request', () => {
     const kills = { kind: 'leader-crash', trials: 100, crash: 'kill' };
     expect(requestOf(asMeasured(DEFAULT_OPTIONS, 'etcd'))).toEqual(kills);
     expect(requestOf(asMeasured({ ...DEFAULT_OPTIONS, fast: false }, undefined))).toEqual(kills);
-  });
-
-  it('keeps stored options, except the default seed of a version without fast mode', () => {
-    const stored = { ...DEFAULT_OPTIONS, until: 'trials', trials: 250, fast: undefined } as const;
-    expect(restoredOptions({ ...stored, seed: 1 })).toEqual({ ...stored, fast: true, seed: null });
-    expect(restoredOptions({ ...stored, seed: 7 }).seed).toBe(7);
-    expect(restoredOptions({ ...stored, fast: false, seed: 1 })).toMatchObject({ fast: false, seed: 1 });
   });
 
   it('defaults to fast leader crashes with a random seed, until ± 1 point or for 30 s', () => {

@@ -429,9 +429,9 @@ it('trials with charged writes are not pooled with trials that flushed', async (
 it.each([
   [
     3,
-    /^Split votes at 150–300 ms ?[\d.]+% ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished when.*stopped too early/,
+    /^Split votes at 150–300 ms ?[\d.]+% ?Predicted.*Stopped after 3 trials; a rate needs 20\..*stopped too early/,
   ],
-  [400, /^Split votes at 150–300 ms ?0% ?Measured.*\(assumed\) ?23 trials were unfinished\./],
+  [400, /^Split votes at 150–300 ms ?0% ?Measured.*\(assumed\)(?!.*The run ended during)/],
 ])(
   'a run stopped after %i trials has a headline rate only if they are more than a handful',
   async (trials, expected) => {

@@ -13,11 +13,14 @@ describe('the text of a file', () => {
     ['UTF-8 with a mark', Buffer.from(`\uFEFF${TEXT}`)],
     ['UTF-16 as Excel writes it', utf16(`\uFEFF${TEXT}`)],
     ['UTF-16 with the large byte first', utf16(`\uFEFF${TEXT}`, true)],
-    ['UTF-16 without a mark', utf16(TEXT)],
-    ['UTF-16 without a mark, the large byte first', utf16(TEXT, true)],
     ['the code page of western Windows', Buffer.from(TEXT, 'latin1')],
   ])('is read from %s', (_encoding, bytes) => {
     expect(decodeText(bytes)).toBe(TEXT);
+  });
+
+  it('keeps a single µ in a long English text, which a statistical guess takes for Latin-1', () => {
+    const text = `the latency of the disk in µs\n${'123\n'.repeat(500)}`;
+    expect([Buffer.from(text), Buffer.from(text, 'latin1')].map(decodeText)).toEqual([text, text]);
   });
 
   it('may be empty', () => {

@@ -118,7 +118,7 @@ it.each<[string, Parameters<typeof withFlags>[1], string]>([
   ['{ cluster: { durability: fsync } }', { fast: true }, 'fsync 0'],
 ])('a sweep file with the base %s and the flags %j has the disk %s', (base, typed, disk) => {
   const flags = valuesOf(typed);
-  expect(diskOf(withFlags(parseSweep(sweepFile(base), 'test', undefined, {}, flags), flags).base)).toBe(disk);
+  expect(diskOf(withFlags(parseSweep(sweepFile(base), 'test', {}, flags), flags).base)).toBe(disk);
 });
 
 it('a sweep that varies the durability gets no assumed write time', () => {

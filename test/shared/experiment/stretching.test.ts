@@ -8,6 +8,7 @@ import { remarksOnRun } from '../../../src/shared/blocks/machineRemarks';
 import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { stretchOf, withStretch } from '../../../src/shared/experiment/stretching';
+import { storedSweepSchema } from '../../../src/shared/migrations/sweep';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { withStretchPerCell } from '../../../src/shared/sweep/sweep';
 
@@ -72,7 +73,9 @@ it('a stored sweep’s cell keeps the factor with which version 0.5.0 measured i
     conditions: { nodeTimeouts: [{ node: 3, range: { minMs: 500, maxMs: 900 } }] },
   };
   const axes = [{ parameter: 'latency', values: '0.3,0.5' }];
-  const [{ experiment }] = planCells(parseSweep(JSON.stringify({ base, axes }), 'test'));
+  const [{ experiment }] = planCells(
+    storedSweepSchema.parse(parseSweep(JSON.stringify({ base, axes }), 'test')),
+  );
   expect(experiment.stretch).toBe(5);
   expect(withStretch({ ...experiment, stretch: 'auto' }).stretch).toBe(3);
 });
@@ -85,7 +88,8 @@ it('a new sweep stores the factor of a run for a cell that awaits a slow node, a
     conditions: { nodeTimeouts: [{ node: 3, range: { minMs: 4000, maxMs: 5000 } }] },
   };
   const reread = (sweep) => parseSweep(JSON.stringify(sweep), 'test');
-  const factors = (sweep) => planCells(reread(sweep)).map(({ experiment }) => experiment.stretch);
+  const factors = (sweep) =>
+    planCells(storedSweepSchema.parse(reread(sweep))).map(({ experiment }) => experiment.stretch);
   const old = reread({ base, axes: [{ parameter: 'latency', values: '0.3,0.5' }] });
   const recorded = { ...old, cellStretches: [2, 3] };
   expect(factors(old)).toEqual([5, 5]);
@@ -111,7 +115,7 @@ describe('a slowed run', () => {
   });
 
   it('says so', () => {
-    expect(remarksOnRun(slowed, {}).join(' ')).toContain('The clocks ran 5 times slower');
-    expect(remarksOnRun(plain, {}).join(' ')).not.toContain('slower');
+    expect(remarksOnRun(slowed, {}).join(' ')).toContain('The nodes ran in 5× slow motion');
+    expect(remarksOnRun(plain, {}).join(' ')).not.toContain('slow motion');
   });
 });

@@ -55,8 +55,8 @@ it('runs with other clocks are not pooled, and ranges with the lab’s own facto
   ];
   expect(poolsOf(results, [], new Map()).map((pool) => [pool.ids, wayOf(pool)])).toEqual([
     [['1', '2'], 'fast, no flush'],
-    [['3', '4'], 'fast, no flush, clocks not slowed'],
-    [['5'], 'fast, no flush, clocks 2 × slower'],
+    [['3', '4'], 'fast, no flush, run at normal speed'],
+    [['5'], 'fast, no flush, run in 2× slow motion'],
     [['6'], 'fast, no flush'],
     [['7'], 'fast, no flush'],
   ]);

@@ -103,7 +103,12 @@ it('a fragile range is not best although it is the fastest, nor is one that is f
 
 it('trials of unknown outcome do not win on split votes', () => {
   const splitVoteRate = proportionOf({ successes: 0, n: 1000, unknown: 70 });
-  const summary = { capped: 70, splitVoteRate, downtimeMs: { p50: 230, p99: 455, max: 500 } };
+  const summary = {
+    capped: 70,
+    splitVoteRate,
+    downtimeMs: { p50: 230, p99: 455, max: 500 },
+    downtimeIntervals: { p99: { low: 440, high: null } },
+  };
   expect(bestOf([usual, { ...wider, ...measuredFigures(summary, null) }])).toHaveLength(2);
 });
 

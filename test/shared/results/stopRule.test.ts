@@ -11,7 +11,7 @@ const counted = (
 ): TrialCounts => ({
   trials,
   splits,
-  interval: (quantile) => (quantile === 'p50' ? { low, high } : null),
+  interval: (quantile) => (quantile === 'p50' ? { low, high } : { low: null, high: null }),
 });
 
 const RATE = { halfWidth: 0.01, minTrials: 100, maxTrials: 20_000 };

@@ -59,7 +59,7 @@ describe('the non-default settings of an experiment', () => {
       'D, E down',
     ]);
     expect(wordsOf({ links: [...all, { from: 2, to: 3, delay, loss: 0.1 }] })).toEqual([
-      'E isolated, B→C loss 10%, delay 40 ms',
+      'E isolated, B→C loss 10%, latency 40 ms',
     ]);
     expect(wordsOf({ links: all.slice(0, 4) })).toEqual(['4 links cut']);
   });

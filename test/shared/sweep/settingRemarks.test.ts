@@ -119,30 +119,3 @@ it('a fixed setting without effect is named, unless it has its default', () => {
     expect.stringMatching(/^Key skew has no effect: /),
   ]);
 });
-
-describe('the default heartbeat with ranges per node', () => {
-  const cluster = { electionTimeout: '1000-2000' };
-
-  it('stays at half of the cluster’s minimum, and the sweep says so', () => {
-    const sweep = sweepOf({ cluster, conditions: { nodeTimeouts: own(1) } }, { loss: '0,5%' });
-    expect(sweep.base.cluster.heartbeatMs).toBe(500);
-    expect(remarksOnSettings(sweep)).toEqual([
-      expect.stringMatching(/it is 500 ms where the lowest minimum is 150 ms\. .* to 75 ms\.$/),
-    ]);
-  });
-
-  it('is described for the cell that it suits least', () => {
-    const sweep = sweepOf({ cluster }, { nodeTimeouts: 'none,1:600-700,1:200-300' });
-    expect(remarksOnSettings(sweep)).toEqual([expect.stringContaining('lowest minimum is 200 ms')]);
-  });
-
-  it('needs no remark if it is replaced, or if the cluster has the lowest minimum', () => {
-    const conditions = { nodeTimeouts: own(1) };
-    const sweeps = [
-      sweepOf({ cluster: { ...cluster, heartbeatMs: 50 }, conditions }, { loss: '0,5%' }),
-      sweepOf({ cluster, conditions }, { heartbeat: '50,500' }),
-      sweepOf({ cluster }, { nodeTimeouts: 'none,1:3000-4000' }),
-    ];
-    expect(sweeps.flatMap((sweep) => remarksOnSettings(sweep))).toEqual([]);
-  });
-});

@@ -63,8 +63,8 @@ it('a sweep on etcd varies its election timeout, and ranges are unchanged withou
   expect(parseSweep(file('', '150-300'), 's.yaml').axes[0]?.parameter).toBe('electionTimeout');
 });
 
-it('NATS has its constants, whatever the file says', () => {
-  const { cluster } = parseExperiment('system: nats\ncluster: { heartbeatMs: 10, preVote: true }', 'e.yaml');
+it('NATS has its constants', () => {
+  const { cluster } = parseExperiment('system: nats', 'e.yaml');
   expect(cluster).toMatchObject({
     electionTimeoutMinMs: 4000,
     electionTimeoutMaxMs: 9000,
@@ -96,33 +96,36 @@ it('the lab starts each system with its released defaults', () => {
 });
 
 describe('an experiment file for another system', () => {
-  function warningsOf(
+  function refusalsOf(
     text: string,
-    parse: typeof parseExperiment | typeof parseSweep = parseExperiment,
+    parse: (text: string, name: string) => unknown = parseExperiment,
   ): string[] {
-    const warnings: string[] = [];
-    parse(text, 'f.yaml', (warning) => warnings.push(warning));
-    return warnings;
+    try {
+      parse(text, 'f.yaml');
+      return [];
+    } catch (error) {
+      return error.message.split('\n');
+    }
   }
 
-  it('gets a warning for each setting that the system does not follow, with its line', () => {
-    expect(warningsOf('system: ovsdb\ncluster:\n  preVote: true\n  heartbeatMs: 50\n')).toEqual([
-      'f.yaml:3:12: preVote is ignored: OVSDB has no setting for PreVote. It is off, not on.',
-      'f.yaml:4:16: heartbeatMs is ignored: OVSDB sends three heartbeats per election timer. It is 333, not 50.',
+  it('is refused for each setting that the system does not follow, with its line', () => {
+    expect(refusalsOf('system: ovsdb\ncluster:\n  preVote: true\n  heartbeatMs: 50\n')).toEqual([
+      'f.yaml:3:12: cluster.preVote: OVSDB has no setting for PreVote. It would be off, not on: remove this key.',
+      'f.yaml:4:16: cluster.heartbeatMs: OVSDB sends three heartbeats per election timer. It would be 333, not 50: remove this key.',
     ]);
     expect(
-      warningsOf('system: nats\ncluster: { electionTimeout: 500, clientLoadPerSecond: 5 }'),
+      refusalsOf('system: nats\ncluster: { electionTimeout: 500, clientLoadPerSecond: 5 }'),
     ).toHaveLength(2);
-    expect(warningsOf('system: etcd\ncluster: { electionTimeout: 1000-1200 }')).toEqual([
-      expect.stringMatching(/It is 1000-1900, not 1000-1200\.$/),
+    expect(refusalsOf('system: etcd\ncluster: { electionTimeout: 1000-1200 }')).toEqual([
+      expect.stringMatching(/It would be 1000-1900, not 1000-1200/),
     ]);
   });
 
-  it('gets the same warning for the base of a sweep', () => {
+  it('is refused alike for the base of a sweep', () => {
     const text =
       'base:\n  system: etcd\n  cluster: { checkQuorum: false }\naxes: [{ parameter: nodes, values: [3] }]';
-    expect(warningsOf(text, parseSweep)).toEqual([
-      expect.stringMatching(/^f\.yaml:3:\d+: checkQuorum is ignored/),
+    expect(refusalsOf(text, parseSweep)).toEqual([
+      expect.stringMatching(/^f\.yaml:3:\d+: base\.cluster\.checkQuorum: etcd always/),
     ]);
   });
 
@@ -131,8 +134,8 @@ describe('an experiment file for another system', () => {
     'system: etcd\ncluster: { electionTimeout: 2s, heartbeatMs: 200 }',
     'system: ovsdb\ncluster: { electionTimeoutMinMs: 600, heartbeatMs: 200 }',
     'cluster: { heartbeatMs: 50, preVote: true }',
-  ])('gets no warning for %j', (text) => {
-    expect(warningsOf(text)).toEqual([]);
+  ])('is accepted with %j', (text) => {
+    expect(refusalsOf(text)).toEqual([]);
   });
 
   it('may slow the disks of etcd, and of no other system', () => {
