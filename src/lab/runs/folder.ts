@@ -25,8 +25,6 @@ export const SWEEP_FILES = {
 /** The report that the command line writes into the folder of a run or sweep. */
 export const REPORT_FILE = 'report.html';
 
-/** Subfolder of a sweep that holds copies of cells from before a repair. */
-export const BACKUP_FOLDER = 'backup';
 /** Subfolder of a sweep that holds the run folders of its cells. */
 export const CELLS_FOLDER = 'cells';
 /** Subfolder of the runs or sweeps folder that holds deleted results. */

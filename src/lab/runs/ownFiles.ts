@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { isLockName } from '../basics/folderLock';
 import { readStoredStart } from '../basics/inputFile';
 import { isDataFolderName, NODES_FOLDER } from '../cluster/dataFolder';
-import { BACKUP_FOLDER, CELLS_FOLDER, isSystemError, REPORT_FILE } from './folder';
+import { CELLS_FOLDER, isSystemError, REPORT_FILE } from './folder';
 import { isLabName, isResult, storedFileTest } from './recognise';
 import type { ResultKind } from './resultLock';
 import { STAGED_HEADER, STAGED_NAME } from './stagedRuns';
@@ -72,9 +72,7 @@ export function contentsOf(root: string, kind: ResultKind, name = basename(root)
       if (entry.isDirectory()) {
         if (!isRecognised) return false;
         if (entry.name === NODES_FOLDER) return visit(path, takeNodeData);
-        return (
-          asKind === 'sweep' && [CELLS_FOLDER, BACKUP_FOLDER].includes(entry.name) && visit(path, takeCell)
-        );
+        return asKind === 'sweep' && entry.name === CELLS_FOLDER && visit(path, takeCell);
       }
       const file = join(root, path);
       const isOwn =

@@ -1,4 +1,4 @@
-import { appendFile, cp, readFile, stat, truncate, writeFile } from 'node:fs/promises';
+import { appendFile, readFile, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import { storedSize } from '../basics/inputFile';
@@ -9,7 +9,7 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { encodeTerms, TERMS_HEADER } from '../runs/termsCsv';
 import { parseTrials, TRIALS_HEADER } from '../runs/trialsCsv';
-import { beginRunFolder, cannotWrite, isSystemError, RUN_FILES } from '../runs/folder';
+import { cannotWrite, isSystemError, RUN_FILES } from '../runs/folder';
 import type { HeldFiles } from '../runs/heldFiles';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
@@ -21,7 +21,6 @@ import { rowSettings } from '../runs/settingColumns';
 import { TrialWriter } from '../runs/trialWriter';
 import { upgradeTrialsFile } from '../runs/upgradeTrials';
 import { makeSubfolder } from '../basics/subfolder';
-import { BACKUP_FOLDER } from './sweepFiles';
 
 /**
  * A sweep cell's run folder, created when its first trials are appended. No file stays open, because a sweep has
@@ -106,15 +105,16 @@ export class CellFolder {
    * Reads the stored trials after a stop or crash, and prepares the files for appending: truncates partial writes and
    * adds missing columns.
    *
-   * @param onRepair called with a message if duplicate trials were moved to a backup
-   * @throws LabError `bad-file` if the trials are not numbered from 0 without gaps
+   * @throws LabError `bad-file` unless the trials are numbered from 0, without gaps or duplicates
    */
-  async recover(onRepair: (text: string) => void): Promise<TrialRecord[]> {
+  async recover(): Promise<TrialRecord[]> {
     const text = await this.#text('trials');
     const trials = text === null ? [] : parseTrials(text);
-    if (text !== null && trials.some(({ trial }, i) => trial !== i)) {
-      onRepair(await this.#setDuplicatesAside(text, trials));
-      return this.recover(onRepair);
+    if (trials.some(({ trial }, i) => trial !== i)) {
+      throw new LabError(
+        'bad-file',
+        `${this.#of('trials')} has a gap or a duplicate: trials must be numbered from 0, one per line. Move its folder out of the sweep to run this cell again.`,
+      );
     }
     await cutTraces(this.path, trials.length);
     if (text === null) return [];
@@ -129,30 +129,6 @@ export class CellFolder {
     if (safe === terms) await this.#cut('terms', terms, TERMS_HEADER);
     else await writeWhole(this.#of('terms'), safe);
     return trials;
-  }
-
-  /**
-   * Backs up the cell and truncates it before the first duplicated trial. Duplicates mean that two processes
-   * appended to it, and terms and traces do not record which process wrote them.
-   */
-  async #setDuplicatesAside(text: string, trials: readonly TrialRecord[]): Promise<string> {
-    if (trials.every(({ trial }, i) => trial > (trials[i - 1]?.trial ?? -1))) {
-      throw new LabError(
-        'bad-file',
-        `${this.#of('trials')} has a gap: trials must be numbered from 0, one per line. Move its folder out of the sweep to run this cell again.`,
-      );
-    }
-    const inOrder = trials.findIndex(({ trial }, i) => trial !== i);
-    const kept = trials.slice(inOrder).reduce((least, { trial }) => Math.min(least, trial), inOrder);
-    const { runId } = this.#file;
-    const backups = join(this.path, '..', '..', BACKUP_FOLDER);
-    const backup = await beginRunFolder(backups, new Date(), runId, async ({ folder }) => {
-      await cp(this.path, folder, { recursive: true });
-      return folder;
-    });
-    await removePath(this.#of('summary'));
-    await this.#cut('trials', `${text.split('\n', kept + 1).join('\n')}\n`, TRIALS_HEADER);
-    return `${runId} had duplicate trials and is being rerun from trial ${kept}. Its previous files are in ${backup}.`;
   }
 
   #of(file: keyof typeof RUN_FILES): string {

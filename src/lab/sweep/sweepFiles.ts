@@ -11,7 +11,7 @@ import { readJson } from '../runs/jsonFile';
 import type { RecordedBy } from '../runs/recorder';
 import { recordedHere, recordedOnShape } from '../runs/runFiles';
 
-export { BACKUP_FOLDER, CELLS_FOLDER, SWEEP_FILES } from '../runs/folder';
+export { CELLS_FOLDER, SWEEP_FILES } from '../runs/folder';
 
 /** The name of a cell's folder, which is its run id: `cell-0007`. */
 export function cellRunId(cell: number): string {

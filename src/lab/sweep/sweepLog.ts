@@ -55,8 +55,6 @@ export class SweepLog {
   readonly originMs = monotonicMs();
   /** The machines that work or have worked on a distributed sweep, or null if the sweep is local. */
   machines: readonly SweepMachine[] | null = null;
-  /** Messages describing the repairs made when the sweep was resumed. */
-  readonly repairs: string[] = [];
   /** Stalls measured on this machine, shared by all cells. New stalls affect the results from the next checkpoint. */
   readonly stalls = new StallTally();
   readonly held = new HeldFiles();
@@ -145,7 +143,7 @@ export class SweepLog {
       log.#savedStalls = (await readStand(path))?.stalls;
       if (log.#savedStalls !== undefined) log.stalls.add(log.#savedStalls);
       for (const { cell, experiment, log: counted, folder } of log.#cells) {
-        counted.recover(await folder.recover((repair) => log.repairs.push(repair)));
+        counted.recover(await folder.recover());
         if (counted.trials > 0) await log.#predictions.obtain(cell, experiment);
       }
     } catch (error) {

@@ -18,7 +18,7 @@ export interface OpenedSweep {
   readonly isElsewhere: boolean;
   /**
    * Runs the remaining trials until they finish or `signal` aborts, keeping completed trials. `say` receives messages
-   * for the user, such as repairs and the status of remote workers.
+   * for the user, such as the status of remote workers.
    */
   run(signal: AbortSignal, say: (text: string) => void, onCluster: OnCluster): Promise<void>;
 }
@@ -37,7 +37,7 @@ export interface SweepListener {
   /** Called when a fast-mode sweep on this machine starts or ends. */
   readonly onFastMode: (isRunning: boolean) => void;
   readonly onCluster: OnCluster;
-  /** Called with a message for the user, such as a sweep's failure, a repair of its files or the status of workers. */
+  /** Called with a message for the user, such as a sweep's failure or the status of workers. */
   readonly onProblem: (problem: string) => void;
   /** Called with a warning that the user must act on: another program holds one of the sweep's files. */
   readonly onHeldFile: (warning: string) => void;

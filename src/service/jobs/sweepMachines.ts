@@ -66,7 +66,6 @@ export class SweepMachines {
       log,
       isElsewhere: queue !== null,
       run: async (signal, say, onCluster) => {
-        for (const repair of log.repairs) say(repair);
         if (queue === null) return runHere(log, members, { signal, say }, onCluster);
         return (await this.openQueue(queue.address, queue.caFile)).run(log, { signal, say });
       },

@@ -6,11 +6,6 @@ import { offsetOf, readYaml } from './yamlText';
 import { clusterFieldsMeant } from './clusterFields';
 import { takenInstead } from './fieldForms';
 
-export interface Refusal {
-  readonly path: readonly string[];
-  readonly message: string;
-}
-
 export interface FileForm<T> {
   readonly schema: z.ZodType<T>;
   /** Hint for an empty file, shown after "NAME is empty: ". */
@@ -22,7 +17,7 @@ export interface FileForm<T> {
   /** Converts the parsed values to the schema's form, keeping their paths so that errors can be located. */
   readonly complete: (given: unknown) => unknown;
   /** Returns the fields that the schema accepts, but that a run would ignore. */
-  readonly refused?: (given: unknown, value: T) => readonly Refusal[];
+  readonly refused?: (given: unknown, value: T) => readonly z.core.$ZodIssue[];
 }
 
 /**
@@ -35,13 +30,7 @@ export function parseFile<T>(text: string, name: string, form: FileForm<T>): T {
   const { document, given: written, placeOf } = readYaml(text, { name, ...form });
   const given = form.load ? form.load(written) : written;
   const parsed = form.schema.safeParse(form.complete(given));
-  const issues: readonly z.core.$ZodIssue[] = parsed.success
-    ? (form.refused?.(given, parsed.data) ?? []).map(({ path, message }) => ({
-        code: 'custom',
-        path: [...path],
-        message,
-      }))
-    : parsed.error.issues;
+  const issues = parsed.success ? (form.refused?.(given, parsed.data) ?? []) : parsed.error.issues;
   if (parsed.success && issues.length === 0) return parsed.data;
   const problems = issues
     .slice(0, MAX_LISTED_ISSUES)

@@ -1,4 +1,5 @@
 import type { Document } from 'yaml';
+import type { z } from 'zod';
 import { LabError } from '../basics/errors';
 import { shortened } from '../basics/issues';
 import { isRecord } from '../basics/isRecord';
@@ -15,7 +16,7 @@ import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFi
 import { withFieldsRead } from '../files/fieldForms';
 import { withFilesRead, type ReadDelays } from './namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep } from './sweep';
-import { parseFile, type FileForm, type Refusal } from '../files/parseFile';
+import { parseFile, type FileForm } from '../files/parseFile';
 import { defaultHeartbeatMs } from '../experiment/liveSettings';
 import { withDefaultCap } from '../experiment/trialCap';
 
@@ -41,9 +42,9 @@ const SWEEP: FileForm<Sweep> = {
   prepare,
   complete: completeSweep,
   refused: (given, { base }) =>
-    overruledIn(isRecord(given) ? given['base'] : null, base).map(({ path, message }) => ({
-      path: ['base', ...path],
-      message,
+    overruledIn(isRecord(given) ? given['base'] : null, base).map((issue) => ({
+      ...issue,
+      path: ['base', ...issue.path],
     })),
 };
 
@@ -167,7 +168,7 @@ function withDefaults(given: unknown): unknown {
 }
 
 /** Refuses each setting in a file's `cluster` that the measured system overrides. */
-function overruledIn(given: unknown, taken: Experiment): Refusal[] {
+function overruledIn(given: unknown, taken: Experiment): z.core.$ZodIssueCustom[] {
   const read = withFieldsRead(given);
   if (taken.system === undefined || !isRecord(read) || !isRecord(read['cluster'])) return [];
   const written = read['cluster'];
@@ -183,6 +184,7 @@ function overruledIn(given: unknown, taken: Experiment): Refusal[] {
             (each) => each !== 'electionTimeout' && SETTINGS[each].path === `cluster.${field}`,
           );
     return overruledSettings(id === undefined ? [] : [id], wanted, taken).map((setting) => ({
+      code: 'custom' as const,
       path: ['cluster', field],
       message: `${setting.why} It would be ${setting.taken}, not ${setting.given}: remove this key.`,
     }));

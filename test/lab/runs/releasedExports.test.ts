@@ -149,7 +149,7 @@ describe('a sweep of 0.6.0', () => {
     const { file } = await openCell(sweeps, { sweepId, cell: 0 });
     const resumed = new CellFolder(folder, file, new HeldFiles(), '0.7.0');
     await cp(cell, resumed.path, { recursive: true });
-    const { length } = await resumed.recover(expect.unreachable);
+    const { length } = await resumed.recover();
     const [{ trial }] = simulateTrials({ experiment: file.experiment });
     await resumed.append([{ trial: { ...trial, runId: file.runId, trial: length }, terms: [] }]);
     for (const name of ['trials.csv', 'terms.csv'])

@@ -256,7 +256,7 @@ describe.each([50, 51, 66, 68, 70])(
         firstColumns(csvRows(quotedRows(whole).slice(0, done + 2)), columns).slice(0, -20),
       );
       const resumed = new CellFolder(folder, file, new HeldFiles());
-      expect(await resumed.recover(expect.unreachable)).toHaveLength(done);
+      expect(await resumed.recover()).toHaveLength(done);
       await resumed.append(trials.slice(done));
       expect(await readFile(path, 'utf8')).toBe(whole);
     });

@@ -71,5 +71,5 @@ it('a stopped sweep keeps the same trials as a stopped run, and can be resumed',
   expect(counted.unfinished).toBe(1);
   const resumed = await SweepLog.resume(folder, sweepLog.sweepId, '1.2.3');
   await resumed.close();
-  expect([resumed.progress.trialsDone, resumed.repairs]).toEqual([7, []]);
+  expect(resumed.progress.trialsDone).toBe(7);
 });

@@ -90,22 +90,13 @@ describe('a cell with trials out of order', () => {
   const read = () => Promise.all(['trials.csv', 'terms.csv'].map((name) => readFile(fileOf(name), 'utf8')));
   beforeEach(() => runSweep(log, HERE));
 
-  it('is backed up and run again from its first duplicate', async () => {
-    const whole = await read();
-    await appendFile(fileOf('trials.csv'), whole[0]!.split('\n').slice(8).join('\n'));
-    await appendFile(fileOf('terms.csv'), whole[1]!.split('\n').slice(-4).join('\n'));
-    const [duplicated] = await read();
-    const resumed = await resume();
-    expect(resumed.repairs).toEqual([
-      expect.stringMatching(/^cell-0001 had duplicate trials.* from trial 7\./),
-    ]);
-    await runSweep(resumed, HERE);
-    expect(await read()).toEqual(whole);
-    const [backup] = await readdir(join(log.folder, 'backup'));
-    expect(await readFile(join(log.folder, 'backup', backup!, 'trials.csv'), 'utf8')).toBe(duplicated);
+  it('is refused if trials are repeated', async () => {
+    const [trials] = await read();
+    await appendFile(fileOf('trials.csv'), trials!.split('\n').slice(8).join('\n'));
+    await expect(resume()).rejects.toThrow('a gap or a duplicate');
   });
 
-  it('is refused if rows are only missing, and the sweep is left unlocked', async () => {
+  it('is refused if rows are missing, and the sweep is left unlocked', async () => {
     const [trials] = await read();
     await writeFile(fileOf('trials.csv'), trials!.split('\n').toSpliced(5, 1).join('\n'));
     await expect(resume()).rejects.toThrow(/has a gap.*Move its folder/);

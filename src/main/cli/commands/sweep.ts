@@ -98,7 +98,6 @@ export const sweep = command({
         flags.resume !== undefined ||
         flags.persist !== undefined ||
         (source !== null && statesSetting(source.text, source.path, 'persist'));
-      for (const repair of log.repairs) note(repair);
       const flagged = SETTING_IDS.filter((id) => typed.includes(id));
       for (const remark of remarksOnSettings(log.sweep, typedName, flagged)) note(remark);
       return await runAndPrint(
