@@ -35,7 +35,7 @@ function setDuration(duration: Distribution): void {
   <DistributionField
     :model-value="stalls.duration"
     label="Stall duration"
-    note="advice only"
+    note="affects advice only"
     stall
     :assumed="ASSUMED_STALLS.duration"
     :keep-file="keepRate"
@@ -45,7 +45,7 @@ function setDuration(duration: Distribution): void {
   <NumberField
     :model-value="stalls.perDay"
     label="Stalls per node"
-    note="advice only"
+    note="affects advice only"
     unit="/day"
     :optional="String(ASSUMED_STALLS.perDay)"
     :empty="stalls.perDay === ASSUMED_STALLS.perDay"
