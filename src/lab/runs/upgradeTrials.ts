@@ -65,12 +65,14 @@ function completing(columns: number, { first, end }: RowSettings): Upgrade {
   const ending = `${followingFields(end.slice(columns - END_AT))}\r\n`;
   let experiment = String(first.at(-1) ?? '');
   return (text) => {
-    const rows = text.split(/\r?\n/).filter((row) => !/^[\s,]*$/.test(row));
-    const [row] = rows;
-    if (row === undefined) return '';
-    if (experiment !== '') rows[0] = withExperiment(row, experiment);
-    experiment = '';
-    return rows.join(ending) + ending;
+    const rows = text.split(/\r?\n/).flatMap((row) => {
+      if (/^[\s,]*$/.test(row)) return [];
+      // In a file that was sorted, the stored experiment is in a later row.
+      const completed = experiment !== '' || row.includes('"{') ? withExperiment(row, experiment) : row;
+      experiment = '';
+      return completed + ending;
+    });
+    return rows.join('');
   };
 }
 

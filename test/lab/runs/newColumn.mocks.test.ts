@@ -49,3 +49,16 @@ it.each([1, 2, 3, 4, 5])(
     expect(upgraded).toBe(csv);
   },
 );
+
+it('a stored trials.csv that was sorted is exported with its experiment once, in the first row', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-columns-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const path = join(folder, 'trials.csv');
+  const [header, ...rows] = csv
+    .replaceAll(/,\w*\r\n/g, '\r\n')
+    .trimEnd()
+    .split('\r\n');
+  await writeFile(path, `${[header, ...rows.reverse()].join('\r\n')}\r\n`);
+  const exported = (await Array.fromAsync(upgradedRows(path, run), String)).join('').trimEnd().split('\r\n');
+  expect(exported.map((row) => row.includes('"{'))).toEqual([true, false]);
+});

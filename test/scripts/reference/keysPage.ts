@@ -10,7 +10,7 @@ const DELAY = '[delay](experiment-files.md#delays)';
 /** Defaults that the schema leaves to the reader of the file. */
 const DEFAULTS = {
   seed: literal(EXPERIMENT_FLAGS.seed.defaultInWords!),
-  'cluster.heartbeatMs': 'half the minimum timeout',
+  'cluster.heartbeatMs': 'half the lowest minimum timeout',
   name: 'the kind, or `sweep`',
   outageMs: 'depends on the kind',
   observeMs: 'depends on the kind',
