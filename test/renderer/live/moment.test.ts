@@ -16,6 +16,8 @@ let moment: ReturnType<typeof useMomentStore>;
 beforeEach(() => {
   setActivePinia(createPinia());
   fake = new FakeLab({ settings: { latency: { kind: 'fixed', ms: 5 } } });
+  // The window's clock runs on between frames, so real time would move it by as long as the test takes.
+  vi.spyOn(performance, 'now').mockImplementation(() => fake.nowMs);
   lab = useLabStore();
   moment = useMomentStore();
   lab.connect(fake.connect);
@@ -147,7 +149,7 @@ describe('a paused view', () => {
     lab.pauseView();
     expect(lab.cluster?.nodes[crashed - 1]?.process).toBe('running');
     expect(lab.view.events.some(({ text }) => text.includes('is back in term'))).toBe(true);
-    expect(lab.buffers.clock.at(performance.now())).toBeCloseTo(fake.nowMs, -2);
+    expect(lab.buffers.clock.at(performance.now())).toBe(fake.nowMs);
   });
 
   it('can be opened at any moment of the last minute, with a caption giving the reason', async () => {
