@@ -208,10 +208,9 @@ describe('without entries', () => {
 });
 
 describe('a past moment under load', () => {
-  /** Shows the moment so long before the pause, and answers where the logs end then. */
-  async function stepBack({ pass }: OpenWindow, ms: number): Promise<number> {
-    const moment = useMomentStore();
-    moment.goTo(moment.walk!.toMs - ms);
+  /** Shows the moment so long before the lab's present, and answers where the logs end then. */
+  async function stepBack({ lab, pass }: OpenWindow, ms: number): Promise<number> {
+    useMomentStore().goTo(lab.nowMs - ms);
     await pass(200);
     return Math.max(...useLabStore().view.latest!.nodes.map(({ lastLogIndex }) => lastLogIndex));
   }
