@@ -69,7 +69,7 @@ async function adoptSize(chosen: SystemId, pasted: string, earlier: string): Pro
         placeholder="Paste flags or a whole file. Leave empty for the defaults."
       ></textarea>
     </div>
-    <div class="field-grid">
+    <div class="field-grid observed">
       <NumberField
         :model-value="advisor.observed[system] ?? 0"
         label="Elections observed"
@@ -89,6 +89,10 @@ async function adoptSize(chosen: SystemId, pasted: string, earlier: string): Pro
 <style scoped>
 .system {
   --field-width: 190px;
+}
+
+.observed {
+  --field-width: 120px;
 }
 
 textarea {
