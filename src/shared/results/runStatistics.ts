@@ -120,7 +120,6 @@ export const runSummarySchema = z.object({
 export type DowntimeQuantiles = Readonly<z.infer<typeof quantilesSchema>>;
 export type TrialStatistics = Readonly<z.infer<typeof statisticsSchema>>;
 export type SpuriousStatistics = NonNullable<TrialStatistics['spurious']>;
-export type ClientStatistics = NonNullable<TrialStatistics['clients']>;
 
 export const DOWNTIME_QUANTILES = [
   'min',
