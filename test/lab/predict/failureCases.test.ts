@@ -5,6 +5,7 @@ import { chooseRange, recommendRange } from '../../../src/lab/predict/recommendR
 import { stabilityIn, stabilityOf } from '../../../src/lab/predict/stability';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';
+import { folderForTest } from '../../folders';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
 import { useSmallSamples } from '../../tools/advisor/smallSamples';
 
@@ -159,10 +160,12 @@ describe('the stability of a range', () => {
 
 it('a sweep recommends no range that fails without a site, and says what to try', async () => {
   const sweep = `sweep --engine simulation ${REGIONS} --trials 150 --heartbeat 75 --vary election-timeout`;
-  expect((await raftLab(`${sweep}=150-600,200-700`)).out).toContain(
+  expect((await raftLab(`${sweep}=150-600,200-700 --out`, folderForTest())).out).toContain(
     'every range is predicted not to keep a stable leader without london. Try a minimum of 300 ms with a heartbeat of 75 ms.',
   );
-  const { recommended } = JSON.parse((await raftLab(`${sweep}=150-600,300-900 --json`)).out);
+  const { recommended } = JSON.parse(
+    (await raftLab(`${sweep}=150-600,300-900 --json --out`, folderForTest())).out,
+  );
   expect(recommended).toMatchObject([{ minMs: 300, isStable: true }]);
 });
 
