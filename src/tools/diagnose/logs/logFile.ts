@@ -109,7 +109,7 @@ async function* untilFailure(chunks: Chunks, failures: UnreadableFile[]): Chunks
   }
 }
 
-/** Skips the leading NUL bytes that logrotate's `copytruncate` leaves, which would be misdetected as UTF-16. */
+/** Skips the leading NUL bytes that logrotate's `copytruncate` leaves, because the first chunk decides the format. */
 async function* withoutHole(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
   let isInHole: boolean | undefined;
   for await (const chunk of chunks) {
