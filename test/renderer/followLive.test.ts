@@ -184,6 +184,46 @@ it('forms that were stored without the choice to follow Live keep their values',
   expect(form.draft).toEqual(sweepForm);
 });
 
+describe('the heartbeat of the sweep form', () => {
+  const nodeTimeouts = [{ node: 1, range: { minMs: 100, maxMs: 120 } }];
+  const heartbeatsOf = (form) => [
+    ...new Set(cellExperiments(form.reading.sweep).map((cell) => cell!.cluster.heartbeatMs)),
+  ];
+
+  it('is the one that runs on Live, also after another edit', async () => {
+    const { form } = await withLive({ nodeTimeouts, heartbeatMs: 75 });
+    expect(heartbeatsOf(form)).toEqual([75]);
+    form.editCluster({ loss: 0.01 });
+    expect(heartbeatsOf(form)).toEqual([75]);
+  });
+
+  it('follows the ranges per node that are entered in the form', async () => {
+    const { form } = await withLive();
+    const { conditions } = form.draft.base;
+    form.editBase({ conditions: { ...conditions, nodeTimeouts } });
+    expect(heartbeatsOf(form)).toEqual([50]);
+    form.editBase({ conditions });
+    expect(heartbeatsOf(form)).toEqual([75]);
+  });
+
+  it.each([
+    [{}, 50],
+    [{ heartbeatMs: 75 }, 75],
+  ])('of a file with ranges per node and the cluster %j is %i ms', async (cluster, ms) => {
+    const { form } = await withLive();
+    const axes = [{ parameter: 'latency', values: [1, 2] }];
+    await form.load(JSON.stringify({ base: { cluster, conditions: { nodeTimeouts } }, axes }), 'sweep.json');
+    expect(heartbeatsOf(form)).toEqual([ms]);
+  });
+
+  it('of a stored sweep is the one with which that ran', async () => {
+    const { form } = await withLive();
+    const axes = [{ parameter: 'nodeTimeouts', values: ['none', '1:100-120'] }];
+    form.write({ base: { engine: 'simulation' }, axes, heartbeat: 'proportional' });
+    expect(heartbeatsOf(form)).toEqual([75]);
+  });
+});
+
 describe('the sweep form', () => {
   it('follows Live through edits of its axes and trials and a restart, until its cluster is edited', async () => {
     const first = await withLive(LAN);

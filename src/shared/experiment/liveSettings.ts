@@ -93,3 +93,9 @@ export function simulationOf(settings: ClusterSettings, conditions: Partial<Cond
 export function defaultHeartbeatMs(experiment: Experiment): number {
   return usualHeartbeatMs(shortestRange(settingsOf(experiment)).minMs);
 }
+
+/** Gives built-in nodes the default heartbeat interval. Another system keeps its own. */
+export function withDefaultHeartbeat(experiment: Experiment): Experiment {
+  if (experiment.system !== undefined) return experiment;
+  return { ...experiment, cluster: { ...experiment.cluster, heartbeatMs: defaultHeartbeatMs(experiment) } };
+}

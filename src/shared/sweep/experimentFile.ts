@@ -17,7 +17,7 @@ import { withFieldsRead } from '../files/fieldForms';
 import { withFilesRead, type ReadDelays } from './namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep } from './sweep';
 import { parseFile, type FileForm } from '../files/parseFile';
-import { defaultHeartbeatMs } from '../experiment/liveSettings';
+import { withDefaultHeartbeat } from '../experiment/liveSettings';
 import { withDefaultCap } from '../experiment/trialCap';
 
 /** This file parses experiment and sweep files in YAML or JSON. Errors give the file's name, line and column. */
@@ -70,10 +70,7 @@ export function parseExperiment(text: string, name: string, trials?: number, rea
   };
   const load = (given: unknown): unknown => withFilesRead(given, read);
   const parsed = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, load, complete }), written);
-  const experiment =
-    states(written, 'heartbeat') || parsed.system !== undefined
-      ? parsed
-      : { ...parsed, cluster: { ...parsed.cluster, heartbeatMs: defaultHeartbeatMs(parsed) } };
+  const experiment = states(written, 'heartbeat') ? parsed : withDefaultHeartbeat(parsed);
   return states(written, 'trialCap') ? experiment : withDefaultCap(experiment);
 }
 

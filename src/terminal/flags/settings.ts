@@ -1,7 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
 import { withJitter } from '../../shared/delays/jitter';
-import { defaultHeartbeatMs } from '../../shared/experiment/liveSettings';
+import { withDefaultHeartbeat } from '../../shared/experiment/liveSettings';
 import { parsePlaces } from '../../shared/delays/placesText';
 import { formatDistribution } from '../../shared/delays/distribution';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
@@ -113,7 +113,7 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
   requireJitterFits([applied.cluster], jitter);
   const cluster = withJitter(applied.cluster, jitter);
   if (!own || base !== undefined || flags.heartbeat !== undefined) return { ...applied, cluster };
-  return { ...applied, cluster: { ...cluster, heartbeatMs: defaultHeartbeatMs(applied) } };
+  return withDefaultHeartbeat({ ...applied, cluster });
 }
 
 export function filesOfFlags({ latency, places }: Pick<SettingTexts, 'latency' | 'places'>): NamedFile[] {

@@ -7,8 +7,8 @@ import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import type { PrecisionOf } from '../../../shared/experiment/precision';
-import { usualHeartbeatMs } from '../../../shared/cluster/settings';
-import { defaultHeartbeatMs } from '../../../shared/experiment/liveSettings';
+import { same } from '../../../shared/basics/same';
+import { defaultHeartbeatMs, withDefaultHeartbeat } from '../../../shared/experiment/liveSettings';
 import { heartbeatShare } from '../../../shared/sweep/baseFacts';
 import { kindsOf } from '../../../shared/sweep/grid';
 import { SETTINGS, SETTING_IDS, type SettingId } from '../../../shared/settings/settings';
@@ -172,8 +172,23 @@ export function readDraft(draft: SweepDraft): DraftReading {
 }
 
 function hasDefaultHeartbeat({ base, heartbeat, hasOwnHeartbeat = false }: SweepDraft): boolean {
-  const usualMs = [usualHeartbeatMs(base.cluster.electionTimeoutMinMs), defaultHeartbeatMs(base)];
-  return !hasOwnHeartbeat && heartbeat === 'proportional' && usualMs.includes(base.cluster.heartbeatMs);
+  return (
+    !hasOwnHeartbeat && heartbeat === 'proportional' && base.cluster.heartbeatMs === defaultHeartbeatMs(base)
+  );
+}
+
+/** Returns the form's base with an edit. A default heartbeat follows a change of the ranges per node. */
+export function editedBase(draft: SweepDraft, change: Partial<Experiment>): Experiment {
+  const base = { ...draft.base, ...change };
+  const keepsRanges = same(base.conditions.nodeTimeouts, draft.base.conditions.nodeTimeouts);
+  return keepsRanges || !hasDefaultHeartbeat(draft) ? base : withDefaultHeartbeat(base);
+}
+
+/** Converts a sweep that must run as it is defined, even if its cells would get another heartbeat by default. */
+export function draftOfComplete(input: SweepInput): SweepDraft {
+  const draft = draftOf(input);
+  const { sweep } = readDraft(draft);
+  return { ...draft, hasOwnHeartbeat: sweep !== null && sweep.heartbeat !== draft.heartbeat };
 }
 
 /** Returns the form with the heartbeat that its sweep gets, if that is valid. */

@@ -3,6 +3,7 @@ import { computed, shallowRef } from 'vue';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import type { Engine } from '../../../shared/experiment/fields';
 import type { ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { withDefaultHeartbeat } from '../../../shared/experiment/liveSettings';
 import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { SettingId } from '../../../shared/settings/settings';
@@ -14,7 +15,9 @@ import { useToastStore } from '../view/toastStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import {
   draftOf,
+  draftOfComplete,
   draftOfExperiment,
+  editedBase,
   readDraft,
   withAxis,
   withFittingMode,
@@ -53,12 +56,12 @@ export const useDraftStore = defineStore('sweepDraft', () => {
 
   /** Replaces the form with a question or a stored sweep. On real nodes, its old seed would add no independent trials. */
   function write(sweep: SweepInput): void {
-    const next = { ...draftOf(sweep), hasOwnSeed: false };
+    const next = { ...draftOfComplete(sweep), hasOwnSeed: false };
     replaceUndoably(`Loaded “${next.name}” into the form`, next);
   }
 
   function editBase(change: Partial<Experiment>): void {
-    edit({ base: { ...draft.value.base, ...change } });
+    edit({ base: editedBase(draft.value, change) });
   }
 
   /** Sets the base seed, or restores the engine's default if `seed` is null. */
@@ -101,10 +104,9 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     const { parseEither, statesSetting } = await import('../../../shared/sweep/experimentFile');
     const read = parseEither(text, name);
     const next = read.type === 'sweep' ? draftOf(read.sweep) : draftOfExperiment(read.experiment);
-    replaceUndoably(`Loaded the ${read.type} from ${name}`, {
-      ...next,
-      hasOwnHeartbeat: statesSetting(text, name, 'heartbeat'),
-    });
+    const hasOwnHeartbeat = statesSetting(text, name, 'heartbeat');
+    const base = hasOwnHeartbeat ? next.base : withDefaultHeartbeat(next.base);
+    replaceUndoably(`Loaded the ${read.type} from ${name}`, { ...next, base, hasOwnHeartbeat });
   }
 
   /** Says how the base settings depart from the cluster on Live, if they are taken from there. */
