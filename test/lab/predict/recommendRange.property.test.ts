@@ -39,9 +39,7 @@ it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i] as const))(
   'no sweep from twice the minimum beats the range for %i nodes at %i ms with a loss of %f and PreVote %s',
   (nodes, ms, loss, preVote, seed) => {
     const settings = { ...DEFAULT_SETTINGS, nodes, latency: { kind: 'fixed', ms } as const, loss, preVote };
-    // The core runs without the traits. failureCases.property.test.ts holds the minimum to both values of each.
-    const asRun = { transport: 'udp', blockingWrites: false } as const;
-    const question = clusterQuestion(describeCluster({ ...settings, ...asRun }), null);
+    const question = clusterQuestion(describeCluster(settings), null);
     const { minMs, maxMs, heartbeatMs, feasible } = recommendRange(question, SHOWN).recommended;
     const crash = (factor) => {
       const timeouts = { minMs, maxMs: minMs + factor * (maxMs - minMs), heartbeatMs };
