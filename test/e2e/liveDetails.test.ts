@@ -167,3 +167,16 @@ it('a long sweep name leaves room for the progress', async () => {
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
   expect(overflowPx).toBeLessThanOrEqual(0);
 });
+
+it('every metric of a sweep stays within its row of controls', async () => {
+  await page.getByRole('button', { name: 'All experiments' }).click();
+  const form = page.getByRole('form', { name: 'Custom sweep' });
+  await form.getByRole('textbox', { name: 'Client load' }).fill('2');
+  await form.getByLabel('Trials per cell').fill('20');
+  await form.getByRole('button', { name: 'Start sweep' }).click();
+  const metrics = page.getByLabel('Metric shown');
+  for (const name of ['Expected spurious elections', 'Clients p99']) await metrics.getByText(name).waitFor();
+  const row = await boxOf(page.locator('.controls', { has: metrics }));
+  const last = await boxOf(metrics.locator('.segment').last());
+  expect(last.x + last.width).toBeLessThanOrEqual(row.x + row.width);
+});

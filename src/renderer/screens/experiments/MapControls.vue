@@ -149,4 +149,12 @@ function hold(value: string): void {
 .controls {
   gap: 6px 8px;
 }
+
+.controls :deep(.segments) {
+  flex-wrap: wrap;
+}
+
+.controls :deep(.segment) {
+  flex: none;
+}
 </style>
