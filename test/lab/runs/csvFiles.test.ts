@@ -11,6 +11,7 @@ import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds
 import { SETTING_COLUMNS } from '../../../src/shared/settings/columns';
 import { CAPPED, trialWith } from '../trial/trials';
 import { formatTrials } from './recordsCsv';
+import { toMicroseconds } from '../../../src/lab/runs/csvLines';
 import { csvRows } from '../../../src/shared/basics/csv';
 
 /** Numbers as a run can have them: no more than microseconds. */
@@ -38,7 +39,14 @@ const trials: fc.Arbitrary<TrialRecord> = fc
   })
   // What begins with an apostrophe and a formula would come back without the apostrophe.
   .filter(({ runId }) => !/^'[=+\-@\t\r]/.test(runId))
-  .map(trialWith);
+  .map(trialWith)
+  // `trialWith` adds the downtime to the crash's time, and such a sum can fall between two microseconds.
+  .map((trial) => ({
+    ...trial,
+    detectedMs: toMicroseconds(trial.detectedMs!),
+    electedMs: toMicroseconds(trial.electedMs!),
+    recoveredMs: toMicroseconds(trial.recoveredMs!),
+  }));
 
 describe('trials.csv', () => {
   it('has one header line with units in the names', () => {
