@@ -96,6 +96,17 @@ export async function cutOrMend(
   });
 }
 
+/** Applies the link faults of a named failure as one change, so that no node sees only a part of them. */
+export async function changeLinksTogether(
+  cluster: Cluster,
+  faults: readonly LinkFault[],
+  change: Pick<LinkChange, 'text' | 'marker'>,
+): Promise<void> {
+  const { network, servers } = cluster;
+  const changed = faults.reduce((before, fault) => linksAfter(before, fault, servers), network.faults);
+  await changeLinks(cluster, changed, { ...change, node: null, cause: 'the failure' });
+}
+
 export async function condition(
   cluster: Cluster,
   action: Extract<Action, { type: 'condition' }>,

@@ -1,5 +1,6 @@
 import { SYSTEMS, type SystemId } from '.';
 import type { Action } from '../cluster/action';
+import { FAILURES, HELD_WRITE_MS, takesAction, type FailureName } from '../cluster/failures';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import { TRAIT_KEYS } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
@@ -76,6 +77,29 @@ export function whyNotDone(type: Action['type'], system: MeasuredSystem | undefi
 export function whyNotKind(kind: string, system: MeasuredSystem | undefined): string | null {
   if (kind === 'leader-removal') return whyNotDone('removeLeader', system);
   return kind === 'workload' ? whyNotSet('clientLoadPerSecond', system) : null;
+}
+
+/** What decides whether a cluster can have a failure. */
+export interface FailingCluster {
+  readonly system?: MeasuredSystem | undefined;
+  /** The number of nodes that run, and can exchange messages with a majority. */
+  readonly running: number;
+  readonly longestTimeoutMs: number;
+}
+
+/** Returns a sentence on why a cluster cannot have a failure, which begins with its name, or null if it can. */
+export function whyNotFailure(name: FailureName, cluster: FailingCluster): string | null {
+  const { system, running, longestTimeoutMs } = cluster;
+  const { fewestNodes } = FAILURES[name];
+  if (running < fewestNodes) return `${name} needs at least ${fewestNodes} running nodes, not ${running}.`;
+  if (!takesAction(name, 'slowDisk')) return null;
+  if (system !== undefined && !slowsDisk(system))
+    return `${name} needs a slow disk, which the lab does not support for ${SYSTEMS[system].name}.`;
+  // A held write must outlast the followers' timeouts and a second election.
+  const longestMs = HELD_WRITE_MS / 2;
+  return longestTimeoutMs > longestMs
+    ? `${name} holds a write for ${HELD_WRITE_MS / 1000} s, and so needs timeouts of at most ${longestMs} ms.`
+    : null;
 }
 
 /** Returns why a system cannot sustain the client load, so that no trial would start, or null if within limits. */
