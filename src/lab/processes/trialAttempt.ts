@@ -1,12 +1,13 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import type { StampedFact } from '../../shared/cluster/facts';
+import { isSilencedByDisk } from '../../shared/cluster/reachability';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { Cluster } from '../cluster/cluster';
 import type { Acknowledgement } from '../cluster/clusterEvents';
 import { ruledCluster } from '../faults/actions';
 import { clientDowntimeMs } from '../trial/clientMetrics';
-import { FaultHistory, faultStateOf, liveServers } from '../trial/faultHistory';
+import { FaultHistory, faultStateOf, liveServers, type FaultState } from '../trial/faultHistory';
 import { finishTrial, type FinishedTrial, type KindColumns } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
 import type { TrialContext } from '../trial/trialContext';
@@ -85,7 +86,7 @@ export class TrialAttempt {
     this.trial = context.trial;
     this.signal = signal;
     for (const fact of initialFacts(leadership, nodes)) this.observer.observe(fact);
-    this.faultHistory = new FaultHistory(faultStateOf(ruledCluster(cluster)));
+    this.faultHistory = new FaultHistory(this.#faultState());
     this.#revision = cluster.membership.revision;
     this.#faultScheduler = new FaultScheduler(cluster, this.experiment.conditions, setAlarm, (fromMs) => {
       this.faultsChanged(fromMs);
@@ -193,7 +194,7 @@ export class TrialAttempt {
     this.facts = [];
     this.acknowledged.length = 0;
     this.observer = new TrialObserver();
-    this.faultHistory = new FaultHistory(faultStateOf(ruledCluster(this.cluster)));
+    this.faultHistory = new FaultHistory(this.#faultState());
   }
 
   /** @throws SpoiledTrial if the leader changed or an election began before the disturbance named `what` */
@@ -226,11 +227,18 @@ export class TrialAttempt {
   /** Records a change of processes, links or membership in the fault history. @param fromMs when it takes effect */
   faultsChanged(fromMs = this.cluster.clock.nowMs()): void {
     const before = this.faultHistory.latest;
-    const now = { fromMs, ...faultStateOf(ruledCluster(this.cluster)) };
+    const now = { fromMs, ...this.#faultState() };
     this.#revision = this.cluster.membership.revision;
     for (const node of before.up) if (!now.up.has(node)) this.observer.crashed(node, fromMs);
     this.faultHistory.add(now);
     this.observer.setLive(liveServers(now));
+  }
+
+  #faultState(): Omit<FaultState, 'fromMs'> {
+    const { cluster } = this;
+    return faultStateOf(ruledCluster(cluster), (node) =>
+      isSilencedByDisk(cluster, cluster.disks.ownDelay(node)),
+    );
   }
 
   /** Returns true if a client command was acknowledged after `sinceMs`, or if the experiment has no clients. */

@@ -78,6 +78,11 @@ export class SimulatedDelays implements DelayModel {
     for (const { node, delay } of this.#experiment.conditions.slowDisks) this.#persist[node] = delay;
   }
 
+  /** Returns a node's own write delay, or null if it has the environment's. */
+  ownPersist(node: NodeId): Distribution | null {
+    return this.#persist[node] ?? null;
+  }
+
   /** Sets the delay of a node's durable writes. Null restores the initial delay. */
   setPersist(node: NodeId, delay: Distribution | null): void {
     const { slowDisks } = this.#experiment.conditions;

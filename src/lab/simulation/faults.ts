@@ -2,7 +2,7 @@ import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { ScheduleTargets, type ResolvedFault } from '../faults/resolveTargets';
 import { ImpossibleFault, nodesOf } from '../faults/rules';
 import { ScheduleLog, type ScheduledFault } from '../faults/scheduleLog';
-import { FaultHistory, faultStateOf, liveServers } from '../trial/faultHistory';
+import { FaultHistory, faultStateOf, liveServers, type FaultState } from '../trial/faultHistory';
 import { effectOf } from '../trial/traceCollector';
 import type { TrialSimulator } from './trialSimulator';
 import { VirtualFaults } from './virtualFaults';
@@ -47,7 +47,7 @@ export class SimulatedFaults {
         this.#changed();
       },
     });
-    this.history = new FaultHistory({ ...faultStateOf(this.#faults), up: new Set(simulator.present) });
+    this.history = new FaultHistory({ ...this.#state(), up: new Set(simulator.present) });
   }
 
   /** @throws ImpossibleFault if the fault cannot be applied in the cluster's current state */
@@ -84,8 +84,12 @@ export class SimulatedFaults {
     return liveServers(this.history.latest);
   }
 
+  #state(): Omit<FaultState, 'fromMs'> {
+    return faultStateOf(this.#faults, (node) => this.#simulator.isSilencedByDisk(node));
+  }
+
   #changed(): void {
-    this.history.add({ ...faultStateOf(this.#faults), fromMs: this.#simulator.cluster.nowMs });
+    this.history.add({ ...this.#state(), fromMs: this.#simulator.cluster.nowMs });
     this.#listener.done();
   }
 }

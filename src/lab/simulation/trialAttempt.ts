@@ -1,6 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { clientColumns, clientDowntimeMs } from '../trial/clientMetrics';
-import { connected } from '../trial/faultHistory';
+import { connected, exchangesMessages } from '../trial/faultHistory';
 import { finishObservation, finishTrial, type FinishedTrial, type KindColumns } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
 import { SpuriousCauses } from '../trial/spuriousCause';
@@ -40,7 +40,7 @@ export class TrialAttempt {
       paused: (node) => heartbeats?.paused(node),
       done: () => {
         observer.setLive(this.faults.liveServers());
-        this.#steadyObserver?.votersChanged(cluster.nowMs);
+        this.#steadyObserver?.faultsChanged(cluster.nowMs);
         this.#clients?.proposeSoon();
       },
     });
@@ -52,6 +52,7 @@ export class TrialAttempt {
         voters,
         lives: (node) => cluster.core(node) !== null,
         connected: (a, b) => connected(this.faults.history.latest, a, b),
+        exchangesMessages: (a, b) => exchangesMessages(this.faults.history.latest, a, b),
         causeOfMissedHeartbeat: causes.ofMissedHeartbeat,
         causeOfQuorumLoss: causes.ofQuorumLoss,
       });

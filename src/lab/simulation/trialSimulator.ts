@@ -1,6 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
+import { isSilencedByDisk } from '../../shared/cluster/reachability';
 import { remedyForBriefLeaders } from '../../shared/cluster/remarks';
 import { nodeTiming, timingOf, type Timing } from '../../shared/cluster/settings';
 import { medianOf } from '../../shared/delays/delayTail';
@@ -183,6 +184,11 @@ export class TrialSimulator {
   /** Sets the delay of a server's durable writes from now on. Null restores the initial delay. */
   setPersist(id: NodeId, delay: Distribution | null): void {
     this.#delays.setPersist(id, delay);
+  }
+
+  isSilencedByDisk(id: NodeId): boolean {
+    const ownWrite = this.#delays.ownPersist(id);
+    return ownWrite !== null && isSilencedByDisk({ settings: settingsOf(this.experiment) }, ownWrite);
   }
 
   get longestTimeoutMs(): number {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { connectedToMajority } from '../../shared/experiment/participants';
-import { isCut } from '../cluster/linkFaults';
+import { conditionsOf, isCut } from '../cluster/linkFaults';
 import type { RuledCluster } from '../faults/rules';
 
 /** The state of a cluster's processes, links and membership from a given time until the next change. */
@@ -15,6 +15,8 @@ export interface FaultState {
   /** Voters whose removal is pending. */
   readonly leaving: readonly NodeId[];
   readonly isCut: (from: NodeId, to: NodeId) => boolean;
+  /** Whether nothing gets through a link, even if it is not cut: it loses everything, or its sender's disk silences it. */
+  readonly isSilent: (from: NodeId, to: NodeId) => boolean;
 }
 
 /** The chronological sequence of a cluster's fault states during a trial. */
@@ -51,17 +53,23 @@ export class FaultHistory {
   }
 }
 
-export function faultStateOf(cluster: RuledCluster): Omit<FaultState, 'fromMs'> {
+/** @param isSilenced whether a node's disk keeps it from sending now; see `isSilencedByDisk` */
+export function faultStateOf(
+  cluster: RuledCluster,
+  isSilenced: (node: NodeId) => boolean = () => false,
+): Omit<FaultState, 'fromMs'> {
   const { servers, processOf, links } = cluster;
   const { voters, pending } = cluster.membership;
   const serversThatAre = (...states: string[]): ReadonlySet<NodeId> =>
     new Set(servers.filter((id) => states.includes(processOf(id))));
+  const silenced = servers.filter(isSilenced);
   return {
     up: serversThatAre('running', 'paused'),
     paused: serversThatAre('paused'),
     voters,
     leaving: voters.filter((id) => pending.get(id) === 'remove'),
     isCut: (from, to) => isCut(links, from, to),
+    isSilent: (from, to) => silenced.includes(from) || conditionsOf(links, from, to)?.loss === 1,
   };
 }
 
@@ -73,6 +81,11 @@ export function connected({ isCut }: Pick<FaultState, 'isCut'>, a: NodeId, b: No
 /** Returns true if both nodes are running and the link between them works in both directions. */
 export function canCommunicate(state: FaultState, a: NodeId, b: NodeId): boolean {
   return runs(state, a) && runs(state, b) && connected(state, a, b);
+}
+
+/** Like `canCommunicate`, but false also if the link is silent in either direction. */
+export function exchangesMessages(state: FaultState, a: NodeId, b: NodeId): boolean {
+  return canCommunicate(state, a, b) && !state.isSilent(a, b) && !state.isSilent(b, a);
 }
 
 /** Returns the voters that recovery waits for: running, connected to a majority, and not being removed. */

@@ -1,5 +1,5 @@
 import type { Role, StampedFact } from '../../shared/cluster/facts';
-import { majorityOf, type NodeId } from '../../shared/basics/ids';
+import type { NodeId } from '../../shared/basics/ids';
 
 export interface Leadership {
   readonly leader: NodeId;
@@ -71,20 +71,13 @@ export class LeadershipTracker {
     return found;
   }
 
-  /**
-   * Returns the leader of the highest term if a majority of the voters follows it, or null.
-   * @param servers nodes that may be leader, which can include a non-voter whose own removal has been committed
-   */
-  followedBy(voters: readonly NodeId[], servers: readonly NodeId[]): Leadership | null {
-    const led = this.leaderAmong(servers);
-    if (led === null) return null;
-    const following = voters.filter((node) => {
-      if (node === led.leader) return true;
-      const view = this.#views[node];
-      if (view?.role !== 'follower' || view.term !== led.term) return false;
-      return view.leader === led.leader && view.leaderTerm === led.term;
-    });
-    return following.length >= majorityOf(voters.length) ? led : null;
+  /** Whether a node is this leader, or follows it in its term. */
+  follows(node: NodeId, { leader, term }: Leadership): boolean {
+    if (node === leader) return true;
+    const view = this.#views[node];
+    return (
+      view?.role === 'follower' && view.term === term && view.leader === leader && view.leaderTerm === term
+    );
   }
 
   /** Returns the leader and the time since which all `live` nodes have followed it, or null if they do not. */

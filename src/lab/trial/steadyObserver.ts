@@ -1,6 +1,7 @@
 import type { SpuriousCause } from '../../shared/results/trialRecord';
 import type { StampedFact } from '../../shared/cluster/facts';
-import { majorityOf, type NodeId } from '../../shared/basics/ids';
+import type { NodeId } from '../../shared/basics/ids';
+import { reachesMajority, type Connectivity } from '../../shared/cluster/reachability';
 import { LeadershipTracker, type Leadership } from './leadershipTracker';
 
 /** Cluster state that node events do not reveal. Each function answers as of the event being processed. */
@@ -8,8 +9,9 @@ export interface ObservedCluster {
   readonly voters: () => readonly NodeId[];
   /** Returns true if the node has a process, even a paused one. */
   readonly lives: (node: NodeId) => boolean;
-  /** Returns true if two nodes can exchange messages in both directions. */
+  /** Returns true if neither direction of the link between two nodes is cut. */
   readonly connected: (a: NodeId, b: NodeId) => boolean;
+  readonly exchangesMessages: Connectivity;
   /** Returns why the candidate received no heartbeat from the leader in time, or null if unknown. */
   readonly causeOfMissedHeartbeat: (
     candidate: NodeId,
@@ -21,10 +23,18 @@ export interface ObservedCluster {
   readonly causeOfQuorumLoss: (leader: NodeId, atMs: number, electedMs?: number) => SpuriousCause | null;
 }
 
+/** A span of time on the clock of the node events. */
+export interface Period {
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
 export interface SteadyObservation {
   readonly observedMs: number;
-  /** Time in which no majority followed one leader, ms. */
+  /** The total length of `leaderless`, ms. */
   readonly leaderlessMs: number;
+  /** The periods in which no leader exchanged messages with a majority that followed it, in order. */
+  readonly leaderless: readonly Period[];
   readonly spuriousElections: number;
   readonly causes: Readonly<Record<SpuriousCause, number>>;
 }
@@ -34,7 +44,7 @@ interface QuorumLoss extends Leadership {
 }
 
 /**
- * Counts spurious elections (docs/measuring.md) and leaderless time in an undisturbed cluster. Requires all node events
+ * Counts spurious elections (docs/measuring.md) and leaderless time during an observation. Requires all node events
  * since a known cluster state, in chronological order. One election is counted per leader's term, because further terms
  * are a consequence of the first, unless a node campaigns again while a majority still follows that leader. When
  * counting elections, a leader that stepped down under CheckQuorum remains the leader until it crashes or a new one is
@@ -48,8 +58,8 @@ export class SteadyObserver {
   /** The time of each node's latest election win. */
   readonly #electedMs = new Map<NodeId, number>();
   #fromMs = Infinity;
-  #leaderlessMs = 0;
-  /** Start of the current period in which no majority follows one leader. Null while there is such a leader. */
+  readonly #leaderless: Period[] = [];
+  /** Start of the current period without a leader that counts. Null while there is one. */
   #leaderlessSinceMs: number | null = -Infinity;
   #spurious = 0;
   /** Term of the last leader against which a spurious election was counted. */
@@ -65,9 +75,17 @@ export class SteadyObserver {
     this.#causes = { lateHeartbeat: 0, lostDatagrams: 0, stall: 0, paused: 0, asymmetricLink: 0 };
   }
 
-  /** The leader that a majority follows, or null if there is none. */
+  /** The leader that runs and exchanges messages with a majority that follows it, or null if there is none. */
   get followed(): Leadership | null {
-    return this.#tracker.followedBy(this.#surroundings.voters(), this.#servers);
+    return this.#followedOver(this.#surroundings.exchangesMessages);
+  }
+
+  #followedOver(isConnected: Connectivity): Leadership | null {
+    const led = this.#tracker.leaderAmong(this.#servers);
+    if (led === null) return null;
+    const supports: Connectivity = (leader, voter) =>
+      this.#tracker.follows(voter, led) && isConnected(leader, voter);
+    return reachesMajority(led.leader, this.#surroundings.voters(), supports) ? led : null;
   }
 
   /** The highest term reported by any server that has not crashed since. */
@@ -106,15 +124,17 @@ export class SteadyObserver {
     this.#noteLeadership(atMs);
   }
 
-  /** Re-evaluates whether a majority follows a leader, after a possible membership change. */
-  votersChanged(atMs: number): void {
+  /** Re-evaluates whether a leader counts, after a change of processes, links, disks or membership. */
+  faultsChanged(atMs: number): void {
     this.#noteLeadership(atMs);
   }
 
   end(atMs: number): SteadyObservation {
+    const leaderless = [...this.#leaderless, ...this.#leaderlessUntil(atMs)];
     return {
       observedMs: atMs - this.#fromMs,
-      leaderlessMs: this.#leaderlessMs + this.#leaderlessUntil(atMs),
+      leaderlessMs: leaderless.reduce((sum, { fromMs, untilMs }) => sum + untilMs - fromMs, 0),
+      leaderless,
       spuriousElections: this.#spurious,
       causes: { ...this.#causes },
     };
@@ -128,39 +148,43 @@ export class SteadyObserver {
     const led = gaveUp ?? leads;
     if (led === null || term <= led.term) return;
     const earlier = this.#oppositions.get(candidate);
-    const isAgain = earlier?.term === led.term && this.followed?.term === led.term;
+    const isAgain = earlier?.term === led.term && this.#followedOver(() => true)?.term === led.term;
     // A candidate ignores the heartbeats of an earlier term, so only its first campaign shows the cause.
     const missed = isAgain
       ? earlier.cause
       : causeOfMissedHeartbeat(candidate, led.leader, atMs, this.#electedMs.get(led.leader));
     this.#oppositions.set(candidate, { term: led.term, cause: missed });
     if (led.term === this.#countedTerm && !isAgain) return;
-    if (!this.#reachesMajority(led.leader)) return;
+    if (!this.#isLinkedToMajority(led.leader)) return;
     this.#countedTerm = led.term;
     this.#spurious += 1;
     const cause = gaveUp === null ? missed : gaveUp.cause;
     if (cause !== null) this.#causes[cause] += 1;
   }
 
-  #reachesMajority(leader: NodeId): boolean {
+  /** Whether only a pause or a delay can keep a leader from a majority. An election against it is then spurious. */
+  #isLinkedToMajority(leader: NodeId): boolean {
     const { lives, connected, voters } = this.#surroundings;
-    const reached = voters().filter((node) => node === leader || (lives(node) && connected(leader, node)));
-    return reached.length >= majorityOf(voters().length);
+    return reachesMajority(
+      leader,
+      voters(),
+      (_, node) => node === leader || (lives(node) && connected(leader, node)),
+    );
   }
 
   #noteLeadership(atMs: number): void {
     const led = this.followed !== null;
     if (led && this.#leaderlessSinceMs !== null) {
-      this.#leaderlessMs += this.#leaderlessUntil(atMs);
+      this.#leaderless.push(...this.#leaderlessUntil(atMs));
       this.#leaderlessSinceMs = null;
     } else if (!led) {
       this.#leaderlessSinceMs ??= atMs;
     }
   }
 
-  /** Returns how much of the current leaderless period, up to `atMs`, falls within the observation, ms. */
-  #leaderlessUntil(atMs: number): number {
-    if (this.#leaderlessSinceMs === null) return 0;
-    return Math.max(0, atMs - Math.max(this.#leaderlessSinceMs, this.#fromMs));
+  /** Returns the part of the current leaderless period, up to `untilMs`, that falls within the observation, if any. */
+  #leaderlessUntil(untilMs: number): Period[] {
+    const fromMs = Math.max(this.#leaderlessSinceMs ?? Infinity, this.#fromMs);
+    return fromMs < untilMs ? [{ fromMs, untilMs }] : [];
   }
 }

@@ -1,6 +1,6 @@
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
-import { connected, type FaultHistory } from './faultHistory';
+import { connected, exchangesMessages, type FaultHistory } from './faultHistory';
 import { SteadyObserver, type SteadyObservation, type ObservedCluster } from './steadyObserver';
 
 /** Events and faults recorded while observing a cluster of real nodes. All times use the node events' clock. */
@@ -19,7 +19,7 @@ export interface RecordedObservation extends Pick<
 /** Sorts recorded node events by time and replays them through a `SteadyObserver`. */
 export function replayObservation(observed: RecordedObservation): {
   readonly observation: SteadyObservation;
-  /** The final leader (null unless a majority follows it) and the highest term. */
+  /** The final leader (null unless it counts) and the highest term. */
   readonly ledBy: { readonly leader: NodeId | null; readonly term: number };
 } {
   const { servers, facts, faultHistory, fromMs, untilMs, causeOfMissedHeartbeat, causeOfQuorumLoss } =
@@ -29,6 +29,7 @@ export function replayObservation(observed: RecordedObservation): {
     voters: () => state.voters,
     lives: (node) => state.up.has(node),
     connected: (a, b) => connected(state, a, b),
+    exchangesMessages: (a, b) => exchangesMessages(state, a, b),
     causeOfMissedHeartbeat,
     causeOfQuorumLoss,
   });
@@ -38,7 +39,7 @@ export function replayObservation(observed: RecordedObservation): {
     for (let next = later[0]; next !== undefined && next.fromMs <= atMs; next = later[0]) {
       for (const node of state.up) if (!next.up.has(node)) observer.crashed(node, next.fromMs);
       state = next;
-      observer.votersChanged(next.fromMs);
+      observer.faultsChanged(next.fromMs);
       later.shift();
     }
   };

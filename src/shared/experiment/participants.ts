@@ -1,20 +1,15 @@
 import type { Conditions } from './conditions';
 import type { ExperimentKind } from './experimentKinds';
-import { majorityOf, serverIds, type NodeId } from '../basics/ids';
+import { serverIds, type NodeId } from '../basics/ids';
+import { reachesMajority, type Connectivity } from '../cluster/reachability';
 import type { ClusterSettings } from '../cluster/settings';
 
-/**
- * Returns the servers that can communicate with a majority of the cluster, counting themselves.
- *
- * @param canCommunicate whether both servers are running and messages pass both ways; for a server and itself, whether
- * it is running
- */
+/** Returns the servers that can communicate with a majority of the cluster, counting themselves. */
 export function connectedToMajority(
   servers: readonly NodeId[],
-  canCommunicate: (a: NodeId, b: NodeId) => boolean,
+  isConnected: Connectivity,
 ): readonly NodeId[] {
-  const majority = majorityOf(servers.length);
-  return servers.filter((node) => servers.filter((other) => canCommunicate(node, other)).length >= majority);
+  return servers.filter((node) => reachesMajority(node, servers, isConnected));
 }
 
 type Faults = Pick<Conditions, 'down' | 'links'>;

@@ -160,7 +160,7 @@ const TABLE = [
     id: 'mean',
     short: 'Mean',
     name: 'mean downtime',
-    about: 'Mean time per trial during which no majority follows a single leader.',
+    about: 'Mean time per trial without a leader that exchanges messages with a majority of followers.',
     unit: 'ms',
     columns: ['downtime_mean_ms'],
     better: 'less',

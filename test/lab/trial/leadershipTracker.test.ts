@@ -104,14 +104,8 @@ describe('the highest term', () => {
 it('a re-elected leader is followed only by servers that have heard from it since', () => {
   const tracker = trackerOf([...leads(20, 1, 1, [2, 3]), became(400, 1, 'leader', 2)]);
   for (const node of [2, 3]) tracker.observe({ atMs: 399, node, fact: { type: 'termAdvanced', term: 2 } });
-  expect(tracker.followedBy([1, 2, 3], [1, 2, 3])).toBeNull();
+  const following = () => [1, 2, 3].filter((node) => tracker.follows(node, { leader: 1, term: 2 }));
+  expect(following()).toEqual([1]);
   tracker.observe(recognised(402, 3, 1, 2));
-  expect(tracker.followedBy([1, 2, 3], [1, 2, 3])).toEqual({ leader: 1, term: 2 });
-});
-
-it('a leader whose removal is committed does not count towards its own majority', () => {
-  const tracker = trackerOf(leads(20, 1, 1, [2]));
-  expect(tracker.followedBy([1, 2, 3], [1, 2, 3])).toEqual({ leader: 1, term: 1 });
-  expect(tracker.followedBy([2, 3], [1, 2, 3])).toBeNull();
-  expect(tracker.followedBy([2], [1, 2, 3])).toEqual({ leader: 1, term: 1 });
+  expect(following()).toEqual([1, 3]);
 });

@@ -7,6 +7,7 @@ import { became, leads, recognised, stands } from './clusterScript';
 const SERVERS = [1, 2, 3, 4, 5];
 const FOLLOWERS = [2, 3, 4, 5];
 
+let voters: number[];
 let dead: Set<number>;
 let cutOff: Set<number>;
 let cause: SpuriousCause | null;
@@ -15,14 +16,16 @@ let watch: SteadyObserver;
 
 /** A cluster that 1 leads in term 1, observed from 1000 ms on. */
 beforeEach(() => {
+  voters = SERVERS;
   dead = new Set();
   cutOff = new Set();
   cause = 'lateHeartbeat';
   causeOfGivingUp = 'lostDatagrams';
   watch = new SteadyObserver(SERVERS, {
-    voters: () => SERVERS,
+    voters: () => voters,
     lives: (node) => !dead.has(node),
     connected: (a, b) => !cutOff.has(a) && !cutOff.has(b),
+    exchangesMessages: (a, b) => a === b || (!cutOff.has(a) && !cutOff.has(b)),
     causeOfMissedHeartbeat: () => cause,
     causeOfQuorumLoss: (leader, atMs) => (leader === 1 && atMs === 2000 ? causeOfGivingUp : null),
   });
@@ -165,11 +168,34 @@ describe('time without a leader', () => {
     expect(watch.end(4005).leaderlessMs).toBe(25);
   });
 
+  it('runs from the fault that cuts the leader off, although all still follow it', () => {
+    cutOff.add(1);
+    watch.faultsChanged(2000);
+    expect(watch.followed).toBeNull();
+    cutOff.clear();
+    watch.faultsChanged(2100);
+    expect(watch.end(10_000)).toMatchObject({
+      leaderlessMs: 100,
+      leaderless: [{ fromMs: 2000, untilMs: 2100 }],
+    });
+  });
+
+  it('does not count a leader whose removal is committed towards its own majority', () => {
+    see([became(1500, 3, 'candidate', 2)]);
+    voters = [1, 2, 3];
+    expect(watch.followed).toEqual({ leader: 1, term: 1 });
+    voters = [2, 3];
+    expect(watch.followed).toBeNull();
+    voters = [2];
+    expect(watch.followed).toEqual({ leader: 1, term: 1 });
+  });
+
   it('is the whole observation if there was never a leader', () => {
     const alone = new SteadyObserver(SERVERS, {
       voters: () => SERVERS,
       lives: () => true,
       connected: () => true,
+      exchangesMessages: () => true,
       causeOfMissedHeartbeat: () => null,
       causeOfQuorumLoss: () => null,
     });

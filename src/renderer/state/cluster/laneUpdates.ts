@@ -1,9 +1,8 @@
-import { majorityOf, type NodeId } from '../../../shared/basics/ids';
 import type { Action } from '../../../shared/cluster/action';
 import { votersOf, type ClusterSnapshot, type NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
-import { connectivityOf } from '../../../shared/cluster/reachability';
+import { connectivityOf, reachesMajority } from '../../../shared/cluster/reachability';
 import type { LabFrame } from '../../../shared/contract/contract';
 import type { TracedDisturbance } from '../../../shared/results/trace';
 import type { LaneLog } from './laneLog';
@@ -48,7 +47,8 @@ export function updateLane(lane: LaneLog, node: NodeSnapshot, news: ClusterNews)
 
   const { state } = lane;
   if (state?.process !== 'up' || node.process !== 'running') return;
-  const cutOff = state.role === 'leader' && !reachesMajority(cluster, node.id);
+  const cutOff =
+    state.role === 'leader' && !reachesMajority(node.id, votersOf(cluster), connectivityOf(cluster));
   const faultMs = events.findLast(({ kind }) => kind === 'fault')?.atMs;
   lane.note(faultMs ?? nowMs, { ...state, cutOff });
 }
@@ -64,10 +64,4 @@ function stateOf(node: NodeSnapshot, known: LaneState | null): LaneState | null 
     cutOff: known?.cutOff ?? false,
     isLearner: node.isLearner === true,
   };
-}
-
-function reachesMajority(cluster: ClusterSnapshot, node: NodeId): boolean {
-  const voters = votersOf(cluster);
-  const isConnected = connectivityOf(cluster);
-  return voters.filter((voter) => isConnected(node, voter)).length >= majorityOf(voters.length);
 }
