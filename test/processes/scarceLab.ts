@@ -1,6 +1,6 @@
 import { listRuns } from '../../src/lab/runs/library';
 import { RunRecorder } from '../../src/lab/runs/recorder';
-import { RECORDS_HEADER } from '../../src/lab/runs/trialsCsv';
+import { recordsHeader } from '../../src/lab/runs/trialsCsv';
 import { listSweeps } from '../../src/lab/sweep/library';
 import { SweepLog } from '../../src/lab/sweep/sweepLog';
 import { messageOf } from '../../src/shared/basics/errors';
@@ -25,7 +25,7 @@ async function attempt(): Promise<unknown> {
       return await SweepLog.create(folder, sweepSchema.parse({ base, axes }), VERSION);
     case 'import': {
       const trials = Array.from({ length: 1000 }, (_, trial) => trialWith({ trial }));
-      const text = RECORDS_HEADER + formatTrials(trials);
+      const text = recordsHeader() + formatTrials(trials);
       return await importOne(folder, { fileName: 'trials.csv', text }, { version: VERSION });
     }
     case 'runs': {

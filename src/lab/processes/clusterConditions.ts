@@ -4,6 +4,7 @@ import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { TimeoutRange } from '../../shared/cluster/settings';
 import { isNone, type Distribution } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { trialsTake } from '../../shared/experiment/failureTrials';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import {
@@ -105,12 +106,12 @@ export class ClusterConditions {
   }
 
   /**
-   * Reverts the slow disks set by the fault schedule. Affected nodes are also crashed, because a write in progress
+   * Reverts the slow disks set by the failure or the fault schedule. Affected nodes are also crashed, because a write in progress
    * might never finish.
    */
   async resetDisks(): Promise<void> {
-    const { slowDisks, timeline } = this.#experiment.conditions;
-    if (!timeline.some(({ action }) => action.type === 'slowDisk')) return;
+    if (!trialsTake('slowDisk', this.#experiment)) return;
+    const { slowDisks } = this.#experiment.conditions;
     const { disks, members } = this.#cluster;
     for (const [id, before] of this.#adjustmentsBefore.ownPersists) {
       const delay = slowDisks.find(({ node }) => node === id)?.delay ?? before;

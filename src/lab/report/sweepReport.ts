@@ -7,7 +7,7 @@ import { baseFacts, sweepAssumptions } from '../../shared/sweep/baseFacts';
 import { kneeLook } from '../../shared/sweep/kneeLook';
 import type { Metric } from '../../shared/results/metrics';
 import { code, facts, figure, folded, lead, section, text, type Block } from '../../shared/blocks/blocks';
-import { cellsTable, failureBlocks, winnersSection } from '../../shared/blocks/sweepBlocks';
+import { cellsTable, failedCellBlocks, winnersSection } from '../../shared/blocks/sweepBlocks';
 import { remarksOnSweep } from '../../shared/blocks/machineRemarks';
 import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
@@ -25,6 +25,10 @@ import { thin } from '../../shared/basics/histogram';
 import { GLOSSARY } from './glossary';
 import { sameToTheByte, withShortLines } from './howToRepeat';
 import { dayInWords, reportPage } from './reportPage';
+import { failureTables } from '../../shared/blocks/failureBlocks';
+import { FAILURES } from '../../shared/cluster/failures';
+import { AVAILABILITIES, AVAILABILITY_ABOUT } from '../../shared/results/availability';
+import { failureTable, type FailureTable } from '../../shared/sweep/failureTable';
 
 export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 'damage'> {
   readonly file: SweepFile;
@@ -56,6 +60,7 @@ export function sweepReportPage(
   }));
   const axes = sweep.axes.map((axis) => axisLook(axis).label).join(' × ');
   const table = cellsTable(data);
+  const failures = failureTable(sweep);
   const [first] = found;
   const answer = first && trialsDone > 0 ? sweepAnswer(sweep, cells, first.metric, complete) : null;
   const figureOf = ({ metric, knee }: (typeof found)[number]): Block =>
@@ -74,7 +79,9 @@ export function sweepReportPage(
     note,
     blocks: [
       answer && [lead(answer.headline), text(answer.why)],
-      first !== undefined && [leadingTable(data, first.metric), figureOf(first)],
+      failures === null
+        ? first !== undefined && [leadingTable(data, first.metric), figureOf(first)]
+        : [failureTables(failures, cells), failuresSection(failures)],
       text([
         ...(answer ? [] : remarksOnSettings(sweep)),
         cappedInSweep(sweep, cells),
@@ -83,14 +90,14 @@ export function sweepReportPage(
         ...remarksOnSweep(data),
         ...machinesInWords(machines),
       ]),
-      found.slice(1).map((one) => section(capitalised(one.metric.name), figureOf(one))),
+      failures === null && found.slice(1).map((one) => section(capitalised(one.metric.name), figureOf(one))),
       winnersSection(data),
       settingsSection(file, data),
       section(
         'All cells',
-        cells.length > LEADING_CELLS &&
+        (cells.length > LEADING_CELLS || failures !== null) &&
           (cells.length <= FEW_CELLS ? table : folded(`${plural(cells.length, 'cell')}, one per row`, table)),
-        failureBlocks(data),
+        failedCellBlocks(data),
       ),
       repeatSection(file),
       GLOSSARY,
@@ -119,6 +126,14 @@ function leadingTable(data: SweepData, metric: Metric): Block | null {
   return extremes.length === 0
     ? null
     : cellsTable({ ...data, cells: extremes }, `The cells with the lowest and the highest ${metric.name}`);
+}
+
+function failuresSection({ failures }: FailureTable): Block | null {
+  return section(
+    'Failures and outcomes',
+    facts(failures.map((name) => [name, FAILURES[name].about])),
+    facts(AVAILABILITIES.map((outcome) => [outcome, AVAILABILITY_ABOUT[outcome]])),
+  );
 }
 
 function settingsSection({ host, versions }: SweepFile, { sweep }: SweepData): Block | null {

@@ -147,13 +147,16 @@ function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile):
     cluster['clientLoadPerSecond'] = clientLoadOf(first, summary);
   }
   const { kind, engine, crashMode, seed } = first;
+  const failure = fields.get('failure')?.text;
   const given: Record<string, unknown> = {
     kind,
+    ...(failure !== undefined && { failure }),
     name,
     engine,
     cluster,
     ...(crashMode === 'drop' ? { fast: true } : { crash: crashMode }),
-    observeMs: observeMsOf(first),
+    // A trial of a failure can end before its observation time.
+    observeMs: failure === undefined ? observeMsOf(first) : valueIn(fields, 'observe_ms'),
     seed,
     trials,
   };

@@ -42,8 +42,13 @@ export const SETTING_COLUMN_NAMES = [
 
 export const SWEEP_COLUMN = 'sweep_id';
 
-/** The columns of trials.csv that follow `split_vote`. */
+/** The columns of trials.csv that follow `split_vote`, and are the same in all rows of a run. */
 export const END_COLUMN_NAMES = [VERSION_COLUMN, SWEEP_COLUMN, ...APPENDED_COLUMNS.map(({ name }) => name)];
+
+/** Inserts what belongs to `FAILURE_COLUMN_NAMES` into what belongs to `END_COLUMN_NAMES`, after the column `failure`. */
+export function withFailureFields<T>(end: readonly T[], ofFailure: readonly T[]): T[] {
+  return end.toSpliced(END_COLUMN_NAMES.indexOf('failure') + 1, 0, ...ofFailure);
+}
 
 /** The settings that the column `conditions` summarises, by path. */
 export const SUMMARISED_SETTINGS = ['conditions', 'environment'];

@@ -8,7 +8,7 @@ import { SummaryBuilder } from '../trial/summary';
 import { appendTo, isCellId } from './folder';
 import { RowsOfRun } from './rowsOfRun';
 import { SWEEP_COLUMN, INNER_COLUMNS, WITHOUT_SETTINGS } from './settingColumns';
-import { RECORDS_HEADER, type TrialRow } from './trialsCsv';
+import { recordsHeader, type TrialRow } from './trialsCsv';
 import { TrialWriter } from './trialWriter';
 
 /**
@@ -21,7 +21,7 @@ export const MAX_IMPORTED_RUNS = MAX_CELLS;
 /** Rows kept in memory between writes, so that interleaved runs do not cost one write per row. */
 const ROWS_PER_RUN = 20;
 export const STAGED_NAME = /^\d+\.csv$/;
-export const STAGED_HEADER = `${RECORDS_HEADER.trimEnd()},${VERSION_COLUMN}\r\n`;
+export const STAGED_HEADER = recordsHeader([VERSION_COLUMN]);
 
 export class StagedRun {
   /** A CSV file with the run's trials and their versions. */

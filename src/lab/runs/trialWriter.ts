@@ -2,7 +2,7 @@ import { csvText, VERSION_COLUMN } from '../../shared/basics/csv';
 import { splitVoteOf } from '../../shared/results/trialColumns';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
-import { END_COLUMN_NAMES, followingFields, type RowSettings } from './settingColumns';
+import { END_COLUMN_NAMES, followingFields, withFailureFields, type RowSettings } from './settingColumns';
 import type { TrialRow } from './trialsCsv';
 
 const TYPICAL_ROW_BYTES = 320;
@@ -22,7 +22,7 @@ interface SharedFields {
 export class TrialWriter {
   readonly #laterSettings: Buffer;
   readonly #end: RowSettings['end'];
-  /** The encoded ends of rows, by the version that a row names itself. */
+  /** The encoded ends of rows without a failure, by the version that a row names itself. */
   readonly #rowEnds = new Map<string | undefined, Buffer>();
   #nextSettings: Buffer;
   #shared: SharedFields | null = null;
@@ -36,8 +36,7 @@ export class TrialWriter {
   /** Encodes trials as the next rows of trials.csv. */
   encode(trials: readonly TrialRecord[]): Buffer {
     const csv = new CsvBuffer(trials.length * TYPICAL_ROW_BYTES);
-    const rowEnd = this.#rowEnd();
-    for (const trial of trials) this.#write(csv, trial, rowEnd);
+    for (const trial of trials) this.#write(csv, trial, this.#rowEnd(trial));
     return csv.content;
   }
 
@@ -45,16 +44,19 @@ export class TrialWriter {
   encodeRows(rows: readonly TrialRow[]): Buffer {
     const csv = new CsvBuffer(rows.length * TYPICAL_ROW_BYTES);
     for (const { trial, settings } of rows)
-      this.#write(csv, trial, this.#rowEnd(settings.get(VERSION_COLUMN)));
+      this.#write(csv, trial, this.#rowEnd(trial, settings.get(VERSION_COLUMN)));
     return csv.content;
   }
 
-  #rowEnd(version?: string): Buffer {
-    const known = this.#rowEnds.get(version);
+  #rowEnd({ availability, shareWithoutCommits }: TrialRecord, version?: string): Buffer {
+    const isShared = availability === null && shareWithoutCommits === null;
+    const known = isShared ? this.#rowEnds.get(version) : undefined;
     if (known !== undefined) return known;
     const values = version === undefined ? this.#end : this.#end.with(VERSION_AT, version);
-    const rowEnd = Buffer.from(`${followingFields(values)}\r\n`);
-    this.#rowEnds.set(version, rowEnd);
+    const rowEnd = Buffer.from(
+      `${followingFields(withFailureFields(values, [availability, shareWithoutCommits]))}\r\n`,
+    );
+    if (isShared) this.#rowEnds.set(version, rowEnd);
     return rowEnd;
   }
 

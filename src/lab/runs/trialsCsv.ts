@@ -3,6 +3,7 @@ import { columnOf, csvRows, textOfCsv, type CsvValue } from '../../shared/basics
 import { LabError } from '../../shared/basics/errors';
 import { latencyAsLabel } from '../../shared/migrations/trials';
 import {
+  FAILURE_COLUMN_NAMES,
   SPLIT_VOTE_COLUMN,
   TRIAL_COLUMNS,
   trialRecordSchema,
@@ -22,7 +23,7 @@ import {
   toMicroseconds,
   type Line,
 } from './csvLines';
-import { END_COLUMN_NAMES, SETTING_COLUMN_NAMES } from './settingColumns';
+import { END_COLUMN_NAMES, SETTING_COLUMN_NAMES, withFailureFields } from './settingColumns';
 
 /**
  * trials.csv follows RFC 4180, with one header line, units in the column names, empty fields for values that do not
@@ -48,19 +49,26 @@ export function asWritten(trial: TrialRecord): TrialRecord {
   return written;
 }
 
-const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
+const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name).filter(
+  (name) => !FAILURE_COLUMN_NAMES.includes(name),
+);
 
 /** Index of the first setting column in trials.csv. Further trial columns follow the settings. */
 export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
 export const TRIALS_COLUMN_NAMES = [
   ...RECORD_COLUMN_NAMES.toSpliced(SETTINGS_FROM_COLUMN, 0, ...SETTING_COLUMN_NAMES),
   SPLIT_VOTE_COLUMN,
-  ...END_COLUMN_NAMES,
+  ...withFailureFields(END_COLUMN_NAMES, FAILURE_COLUMN_NAMES),
 ];
 
 export const TRIALS_HEADER = csvRows([TRIALS_COLUMN_NAMES]);
-/** CSV header for trial rows written without the setting columns. */
-export const RECORDS_HEADER = csvRows([[...RECORD_COLUMN_NAMES, SPLIT_VOTE_COLUMN]]);
+
+/** Returns the header of trial rows that are written without the setting columns, or with only the first of `END_COLUMN_NAMES`. */
+export function recordsHeader(end: readonly string[] = []): string {
+  return csvRows([
+    [...RECORD_COLUMN_NAMES, SPLIT_VOTE_COLUMN, ...withFailureFields(end, FAILURE_COLUMN_NAMES)],
+  ]);
+}
 
 export interface TrialRow {
   readonly trial: TrialRecord;

@@ -1,12 +1,13 @@
-import { encodedField } from '../../shared/basics/csv';
+import { encodedField, VERSION_COLUMN } from '../../shared/basics/csv';
+import { FAILURE_COLUMN_NAMES } from '../../shared/results/trialColumns';
 import { endOfLineAt, quotedRows } from './csvLines';
 import { readLines } from './readTrials';
 import {
-  END_COLUMN_NAMES,
   firstNameOf,
   followingFields,
   rowSettings,
   SWEEP_COLUMN,
+  withFailureFields,
   type RowSettings,
   type RunSettings,
 } from './settingColumns';
@@ -15,7 +16,7 @@ import { TrialWriter } from './trialWriter';
 import { writeWhole } from './wholeFile';
 
 const EXPERIMENT_AT = TRIALS_COLUMN_NAMES.indexOf('experiment');
-const END_AT = TRIALS_COLUMN_NAMES.length - END_COLUMN_NAMES.length;
+const END_AT = TRIALS_COLUMN_NAMES.indexOf(VERSION_COLUMN);
 
 /** Converts the next complete rows of a trials.csv to the current columns. */
 type Upgrade = (rows: string) => string | Uint8Array;
@@ -62,7 +63,11 @@ function upgradeFrom(header: string, run: RunSettings): Upgrade {
  * lack. That is several times faster than encoding the rows again.
  */
 function completing(columns: number, { first, end }: RowSettings): Upgrade {
-  const ending = `${followingFields(end.slice(columns - END_AT))}\r\n`;
+  const fields = withFailureFields(
+    end,
+    FAILURE_COLUMN_NAMES.map(() => null),
+  );
+  const ending = `${followingFields(fields.slice(columns - END_AT))}\r\n`;
   let experiment = String(first.at(-1) ?? '');
   return (text) => {
     const rows = text.split(/\r?\n/).flatMap((row) => {

@@ -56,6 +56,11 @@ export class VirtualClients {
     return this.#acknowledged.at(-1)?.atMs ?? -Infinity;
   }
 
+  /** When the oldest unacknowledged command was due, or null if there is none. */
+  get oldestOpenMs(): number | null {
+    return (this.#sent[0] ?? this.#waiting[0])?.dueMs ?? null;
+  }
+
   observe(fact: Fact): void {
     if (fact.type === 'roleChanged' && fact.role === 'leader') this.proposeSoon();
   }

@@ -1,6 +1,7 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import type { FailureAction } from '../../shared/cluster/failures';
 import { ScheduleTargets, type ResolvedFault } from '../faults/resolveTargets';
-import { ImpossibleFault, nodesOf } from '../faults/rules';
+import { ImpossibleFault, nodesOf, whyImpossible } from '../faults/rules';
 import { ScheduleLog, type ScheduledFault } from '../faults/scheduleLog';
 import { FaultHistory, faultStateOf, liveServers, type FaultState } from '../trial/faultHistory';
 import { effectOf } from '../trial/traceCollector';
@@ -52,6 +53,17 @@ export class SimulatedFaults {
 
   /** @throws ImpossibleFault if the fault cannot be applied in the cluster's current state */
   perform(fault: ResolvedFault): void {
+    this.#apply(fault);
+    this.#changed();
+  }
+
+  /** Performs one step of a named failure, without the actions that are in effect already. */
+  performTogether(faults: readonly FailureAction[]): void {
+    for (const fault of faults) if (whyImpossible(fault, this.#faults) === null) this.#apply(fault);
+    this.#changed();
+  }
+
+  #apply(fault: ResolvedFault): void {
     if ('node' in fault && this.#simulator.cluster.isPaused(fault.node)) this.#listener.paused(fault.node);
     this.#faults.perform(fault);
     this.#simulator.traceFault({
@@ -60,7 +72,6 @@ export class SimulatedFaults {
       text: labelOf(fault),
       effect: effectOf(fault.type),
     });
-    this.#changed();
   }
 
   /** Performs a fault of the fault schedule, or records why it is impossible. */

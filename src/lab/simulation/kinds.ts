@@ -1,4 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
+import type { FailureName } from '../../shared/cluster/failures';
 import { possibleLeaders } from '../../shared/experiment/participants';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
@@ -16,11 +17,25 @@ export function coldStart(simulator: TrialSimulator, trial: number): FinishedTri
   return untilRecovered(attempt, trial, 0);
 }
 
-/** Simulates a trial that observes the cluster for `observeMs`, with no faults other than the fault schedule's. */
+/** Simulates a trial that observes the cluster for `observeMs`, under its named failure or its fault schedule. */
 export function observation(simulator: TrialSimulator, trial: number): FinishedTrial {
+  const { failure } = simulator.experiment;
+  if (failure !== undefined) return underFailure(simulator, trial, failure);
   const attempt = new TrialAttempt(simulator, true);
   attempt.stabilise();
   return attempt.observe(trial);
+}
+
+/** @throws LabError if no leader lasts until the failure */
+function underFailure(simulator: TrialSimulator, trial: number, name: FailureName): FinishedTrial {
+  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+    const attempt = new TrialAttempt(simulator, true);
+    const leader = attempt.stabilise()?.leader;
+    if (leader === undefined) continue;
+    const roles = { leader, follower: drawFollower(simulator, leader), nodes: simulator.servers };
+    return attempt.observeFailure(trial, name, roles);
+  }
+  throw simulator.noLeaderLasts();
 }
 
 /** The fault that a kind of trial applies to a stable cluster. */

@@ -1,10 +1,12 @@
 import type { NodeId } from '../../shared/basics/ids';
+import { FAILURES, type FailureName, type FailureRoles } from '../../shared/cluster/failures';
 import { clientColumns, clientDowntimeMs } from '../trial/clientMetrics';
+import { FailureJudge } from '../trial/failureOutcome';
 import { connected, exchangesMessages } from '../trial/faultHistory';
 import { finishObservation, finishTrial, type FinishedTrial, type KindColumns } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
 import { SpuriousCauses } from '../trial/spuriousCause';
-import { SteadyObserver } from '../trial/steadyObserver';
+import { SteadyObserver, type Period } from '../trial/steadyObserver';
 import type { TrialContext } from '../trial/trialContext';
 import { VirtualClients } from './clients';
 import { SimulatedFaults } from './faults';
@@ -137,30 +139,68 @@ export class TrialAttempt {
 
   /** Observes the cluster for the experiment's `observeMs`, starting now. @returns the trial's records */
   observe(trial: number): FinishedTrial {
+    const fromMs = this.#beginObservation();
+    const untilMs = fromMs + (this.simulator.experiment.observeMs ?? 0);
+    this.planFaults(fromMs);
+    this.advanceTo(untilMs);
+    return this.#finishObservation(trial, { fromMs, untilMs });
+  }
+
+  /** Applies a named failure now, and observes the cluster until the outcome is certain. @returns the trial's records */
+  observeFailure(trial: number, name: FailureName, roles: FailureRoles): FinishedTrial {
+    const { experiment, longestTimeoutMs } = this.simulator;
+    const fromMs = this.#beginObservation();
+    for (const { afterTimeouts, actions } of FAILURES[name].steps) {
+      this.advanceTo(fromMs + afterTimeouts * longestTimeoutMs);
+      this.faults.performTogether(actions(roles));
+    }
+    const judge = new FailureJudge(name, experiment);
+    for (let untilMs = judge.earliestEndMs(fromMs); ;) {
+      this.advanceTo(untilMs);
+      const { acknowledged = [], oldestOpenMs = null } = this.#clients ?? {};
+      const record = {
+        fromMs,
+        untilMs,
+        acknowledged,
+        oldestOpenMs,
+        leaderless: this.#steady.end(untilMs).leaderless,
+      };
+      const endMs = judge.endMs(record);
+      if (endMs <= untilMs) return this.#finishObservation(trial, record, judge.columns(record));
+      untilMs = endMs;
+    }
+  }
+
+  get #steady(): SteadyObserver {
+    if (this.#steadyObserver === null) throw new Error('this attempt was not made for an observation');
+    return this.#steadyObserver;
+  }
+
+  /** @returns the time at which the observation begins */
+  #beginObservation(): number {
     const { simulator, faults } = this;
-    const steadyObserver = this.#steadyObserver;
-    if (steadyObserver === null) throw new Error('this attempt was not made for an observation');
-    const { cluster, observer } = simulator;
-    const fromMs = cluster.nowMs;
-    const untilMs = fromMs + (simulator.experiment.observeMs ?? 0);
-    const { followed } = steadyObserver;
+    const fromMs = simulator.cluster.nowMs;
+    const { followed, term } = this.#steady;
     faults.oldLeader = followed?.leader ?? null;
-    steadyObserver.begin(fromMs);
-    observer.disturbed({
+    this.#steady.begin(fromMs);
+    simulator.observer.disturbed({
       scheduledMs: fromMs,
       happenedMs: fromMs,
       oldLeader: faults.oldLeader,
-      oldTerm: followed?.term ?? steadyObserver.term,
+      oldTerm: followed?.term ?? term,
       live: faults.liveServers(),
     });
-    this.planFaults(fromMs);
-    this.advanceTo(untilMs);
+    return fromMs;
+  }
+
+  #finishObservation(trial: number, { fromMs, untilMs }: Period, columns: KindColumns = {}): FinishedTrial {
+    const steady = this.#steady;
     return finishObservation(
       this.#context(trial),
-      observer,
-      steadyObserver.end(untilMs),
-      { leader: steadyObserver.followed?.leader ?? null, term: steadyObserver.term },
-      this.#clients === null ? undefined : clientColumns(this.#clients.acknowledged, fromMs, untilMs),
+      this.simulator.observer,
+      steady.end(untilMs),
+      { leader: steady.followed?.leader ?? null, term: steady.term },
+      { ...(this.#clients && clientColumns(this.#clients.acknowledged, fromMs, untilMs)), ...columns },
     );
   }
 

@@ -64,6 +64,8 @@ function trailingColumns(
     [SWEEP_COLUMN, sweepId],
     ['recommended', recommended.size === 0 ? null : recommended.has(cell)],
     ...SETTING_COLUMNS.map(valueOf),
+    ['availability', summary.availability?.outcome ?? null],
+    ...metricColumns(metricOf('withoutCommits', METRICS), summary),
   ];
 }
 
@@ -137,7 +139,7 @@ function resultColumns(summary: RunSummary): Columns {
     ['observed_ms', spurious?.observedMs ?? null],
     ...metric('calculatedSpurious'),
     // The other metrics follow, except those added after the trailing columns, which must not move.
-    ...METRICS.flatMap(({ id }) => (id === 'replaced' ? [] : metric(id))),
+    ...METRICS.flatMap(({ id }) => (id === 'replaced' || id === 'withoutCommits' ? [] : metric(id))),
   ];
 }
 

@@ -3,6 +3,7 @@ import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { requireStretchable } from '../../shared/experiment/stretching';
 import { whyCapIsTooShort } from '../../shared/experiment/trialCap';
+import { whyInNoCell } from '../../shared/sweep/failureAxis';
 import { cellInWords, cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
 import { SETTINGS } from '../../shared/settings/settings';
@@ -40,7 +41,7 @@ export function planCells(sweep: Sweep): PlannedCell[] {
 /**
  * Like `planCells`, with additional checks for a new sweep. Stored sweeps skip them so that they can still be opened.
  * @throws LabError as `planCells` does, and `bad-argument` for an axis or load that the measured system does not
- * support, or a time cap that is too short
+ * support, a failure that no cell can have, or a time cap that is too short
  */
 export function planNewSweep(sweep: Sweep): PlannedCell[] {
   for (const { parameter } of sweep.axes) {
@@ -49,6 +50,10 @@ export function planNewSweep(sweep: Sweep): PlannedCell[] {
     if (why !== null) throw new LabError('bad-argument', `${label} cannot be varied: ${why}`);
   }
   const cells = planCells(sweep);
+  for (const failure of new Set(cells.map(({ experiment }) => experiment.failure))) {
+    const why = failure === undefined ? null : whyInNoCell(failure, sweep);
+    if (why !== null) throw new LabError('bad-argument', why);
+  }
   for (const { cell, experiment } of cells) {
     requireBearableLoad(experiment);
     requireStretchable(experiment);

@@ -1,4 +1,5 @@
 import { messageOf } from '../../shared/basics/errors';
+import { whyNotFailureIn } from '../../shared/experiment/failureTrials';
 import { formatJson } from '../runs/jsonFile';
 import { vanishedError } from '../runs/vanished';
 import { compareMachines, readMachines } from './machines';
@@ -27,6 +28,7 @@ export async function runSweep(log: SweepLog, options: RunSweepOptions): Promise
  */
 export async function toItsEnd(log: SweepLog, work: () => Promise<void>): Promise<void> {
   try {
+    failImpossibleCells(log);
     await work();
     // A stopped simulation ignores the errors of its last batches.
     log.requireSaved();
@@ -44,5 +46,13 @@ export async function toItsEnd(log: SweepLog, work: () => Promise<void>): Promis
     await log.end('failed', messageOf(vanished ?? error)).catch(() => undefined);
     if (vanished !== null) throw vanished;
     throw error;
+  }
+}
+
+/** Ends the cells whose cluster cannot have their failure, such as the smaller ones of a sweep over the nodes. */
+function failImpossibleCells(log: SweepLog): void {
+  for (const [cell, experiment] of log.experiments.entries()) {
+    const why = experiment.failure && whyNotFailureIn(experiment.failure, experiment);
+    if (why) log.fail(cell, why);
   }
 }

@@ -3,6 +3,7 @@ import { messageOf } from '../../shared/basics/errors';
 import { StallTally, type MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { SweepCell, SweepData, SweepProgress } from '../../shared/sweep/sweepData';
+import { withPossibleFailures } from '../../shared/sweep/failureAxis';
 import type { SweepMachine } from '../../shared/sweep/machines';
 import { withStretchPerCell, type Sweep } from '../../shared/sweep/sweep';
 import { monotonicMs } from '../../shared/basics/time';
@@ -116,7 +117,7 @@ export class SweepLog {
     version: string,
     system?: string,
   ): Promise<SweepLog> {
-    const sweep = withStretchPerCell(wanted);
+    const sweep = withStretchPerCell(withPossibleFailures(wanted));
     const plan = planNewSweep(sweep);
     const startedAt = new Date();
     return await beginRunFolder(sweepsFolder, startedAt, sweep.name, async ({ runId: sweepId, folder }) => {

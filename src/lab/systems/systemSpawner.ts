@@ -2,6 +2,8 @@ import { LabError } from '../../shared/basics/errors';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { isNone } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { trialsTake, whyNotFailureIn } from '../../shared/experiment/failureTrials';
+import { cellExperiments } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
 import { LAB_PROFILES } from '../../shared/systems/measured';
 import { measureTimerResolution, setTimerResolution } from '../../node/timerResolution';
@@ -92,19 +94,20 @@ export interface Members {
  * @throws LabError `unsupported` if the system's program is missing, or slow disks are needed but unavailable
  */
 export async function membersFor(work: Experiment | Sweep, own: Spawner, binary?: string): Promise<Members> {
-  const { base, axes } = 'base' in work ? work : { base: work, axes: [] };
+  const base = 'base' in work ? work.base : work;
   if (base.system === undefined) return { spawner: own };
-  const slowDisks = slowsDisks(base) || axes.some(({ parameter }) => parameter === 'persist');
+  const experiments = 'base' in work ? cellExperiments(work) : [work];
+  const slowDisks = experiments.some((experiment) => experiment !== null && slowsDisks(experiment));
   const spawner = await systemSpawner(base.system, binary, { slowDisks });
   if (slowDisks && spawner.whyNoSlowDisk !== undefined)
     throw new LabError('unsupported', spawner.whyNoSlowDisk);
   return { spawner, systemVersion: spawner.version };
 }
 
-function slowsDisks({ environment, conditions: { slowDisks, timeline } }: Experiment): boolean {
+function slowsDisks(experiment: Experiment): boolean {
+  const { environment, conditions, failure } = experiment;
+  if (failure !== undefined && whyNotFailureIn(failure, experiment) !== null) return false;
   return (
-    !isNone(environment.persist) ||
-    slowDisks.length > 0 ||
-    timeline.some(({ action }) => action.type === 'slowDisk')
+    !isNone(environment.persist) || conditions.slowDisks.length > 0 || trialsTake('slowDisk', experiment)
   );
 }

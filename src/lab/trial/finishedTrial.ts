@@ -187,6 +187,8 @@ function recordsOf(
       host: null,
       skippedFaults: context.skipped?.length ? context.skipped.join(' ') : null,
       addedDelayMs: setup.measuresDelay ? observer.addedDelayMs(untilMs) : null,
+      availability: columns.availability ?? null,
+      shareWithoutCommits: columns.shareWithoutCommits ?? null,
     },
   };
 }

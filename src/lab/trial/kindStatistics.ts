@@ -1,3 +1,4 @@
+import { AVAILABILITIES, trialsIn, type Availability } from '../../shared/results/availability';
 import type { TrialStatistics } from '../../shared/results/runStatistics';
 import {
   SPURIOUS_CAUSES,
@@ -137,5 +138,28 @@ export class ClientTally {
         commitP99Ms: this.#knowsLatencies ? innerQuantile(this.#latenciesMs, 0.99) : null,
       },
     };
+  }
+}
+
+export class AvailabilityTally {
+  readonly #trials: Record<Availability, number> = { unaffected: 0, recovers: 0, repeats: 0, stuck: 0 };
+  #shares = 0;
+
+  add({ availability, shareWithoutCommits }: TrialRecord): void {
+    if (availability === null) return;
+    this.#trials[availability] += 1;
+    this.#shares += shareWithoutCommits ?? 0;
+  }
+
+  statistics(): Pick<TrialStatistics, 'availability'> {
+    const trials = { ...this.#trials };
+    const all = trialsIn({ trials });
+    let atLeastAsGood = 0;
+    for (const outcome of AVAILABILITIES) {
+      atLeastAsGood += trials[outcome];
+      if (atLeastAsGood > all / 2)
+        return { availability: { outcome, trials, shareWithoutCommits: this.#shares / all } };
+    }
+    return {};
   }
 }

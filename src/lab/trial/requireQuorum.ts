@@ -1,6 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
+import { whyNotFailureIn } from '../../shared/experiment/failureTrials';
 import { majorityOf } from '../../shared/basics/ids';
 import { participants, possibleLeaders, whyNoLeader } from '../../shared/experiment/participants';
 import { whyCapIsTooShort } from '../../shared/experiment/trialCap';
@@ -63,14 +64,18 @@ export function requireQuorum({ kind, cluster, conditions }: Experiment): void {
 }
 
 /**
- * Checks that a leader can be elected and can keep up: enough nodes, deliverable messages, a bearable load and time
- * for an election. Runs require this check, but a sweep may include cells that fail it.
+ * Checks that a leader can be elected and can keep up: enough nodes, deliverable messages, a bearable load, time
+ * for an election and a possible failure. Runs require this check, but a sweep may include cells that fail it.
  * @throws LabError `bad-argument` if the check fails
  */
 export function requireLeader(experiment: Experiment): void {
   requireQuorum(experiment);
   requireBearableLoad(experiment);
-  const why = whyNoLeader(experiment.kind, experiment.cluster) ?? whyCapIsTooShort(experiment);
+  const { kind, cluster, failure } = experiment;
+  const why =
+    whyNoLeader(kind, cluster) ??
+    whyCapIsTooShort(experiment) ??
+    (failure ? whyNotFailureIn(failure, experiment) : null);
   if (why !== null) throw new LabError('bad-argument', why);
 }
 

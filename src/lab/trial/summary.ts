@@ -11,7 +11,7 @@ import { SortedSamples } from '../statistics/sortedSamples';
 import type { TrialCounts } from '../../shared/results/stopRule';
 import { downtimeInterval, downtimeIntervals, downtimeQuantiles } from './downtimeQuantiles';
 import { TrialSample } from './trialSample';
-import { ClientTally, OldLeaderTally, RejoinTally, SpuriousTally } from './kindStatistics';
+import { AvailabilityTally, ClientTally, OldLeaderTally, RejoinTally, SpuriousTally } from './kindStatistics';
 import { BoundedMean } from '../statistics/boundedMean';
 
 /** A condensed form of a run for display and comparison: its summary, sorted downtimes and a sample of its trials. */
@@ -50,6 +50,7 @@ class TrialTally {
   readonly #rejoin = new RejoinTally();
   readonly #oldLeader = new OldLeaderTally();
   readonly #clients = new ClientTally();
+  readonly #availability = new AvailabilityTally();
 
   add(trial: TrialRecord): void {
     this.#trials += 1;
@@ -76,6 +77,7 @@ class TrialTally {
     this.#rejoin.add(trial);
     this.#oldLeader.add(trial);
     this.#clients.add(trial);
+    this.#availability.add(trial);
   }
 
   /** Returns the downtimes of the trials that did not hit their time cap, in ascending order, ms. */
@@ -119,6 +121,7 @@ class TrialTally {
       ...this.#rejoin.statistics(),
       ...this.#oldLeader.statistics(),
       ...this.#clients.statistics(),
+      ...this.#availability.statistics(),
     };
   }
 }

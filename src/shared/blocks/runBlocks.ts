@@ -24,6 +24,7 @@ import {
 } from '../results/runStatistics';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
 import { whoWins } from '../results/whoWins';
+import { availabilityCell } from './failureBlocks';
 import { winRows } from './winBlocks';
 import { runSafetyInWords, violationInWords } from '../safety/safetyReport';
 import {
@@ -136,7 +137,9 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
       ...details.map(([name, words]) => [{ text: name, isMinor: true }, words] as const),
     ];
   });
+  const availability = availabilityCell(summary);
   return facts([
+    availability && ['Availability', availability],
     [
       'Split-vote rate',
       whyNot === null ? rateCell(splitVoteRate, ...beside) : { ...NOT_KNOWN, detail: whyNot },

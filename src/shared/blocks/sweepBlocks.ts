@@ -166,7 +166,7 @@ export function kneeSections({ sweep, cells }: SweepData): Block[] {
 }
 
 /** Builds one warning per failure reason, listing the sweep cells that could not run. */
-export function failureBlocks({ sweep, cells }: SweepData): Block[] {
+export function failedCellBlocks({ sweep, cells }: SweepData): Block[] {
   const axes = sweep.axes.map(axisLook);
   const reasons = new Set(cells.flatMap(({ problem }) => problem ?? []));
   return text(

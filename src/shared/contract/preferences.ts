@@ -5,8 +5,7 @@ import { distributionSchema } from '../delays/distribution';
 import { episodeSchema } from '../delays/pingEpisode';
 import { pingLossesSchema } from '../sweep/pingLosses';
 import { placesSchema } from '../delays/places';
-import { experimentSchema } from '../experiment/experiment';
-import { crashModeSchema, MAX_TRIALS, seedSchema } from '../experiment/fields';
+import { crashModeSchema, experimentFields, MAX_TRIALS, seedSchema } from '../experiment/fields';
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import {
   adviceEnvironmentSchema,
@@ -32,7 +31,7 @@ const PRECISIONS = ['split', 'p50', 'p99'] as const;
 export const sweepFormSchema = z.object({
   name: z.string(),
   base: z.object({
-    ...experimentSchema.in.shape,
+    ...experimentFields.shape,
     name: z.string(),
     trials,
     cluster: z.object(clusterSettingsSchema.shape),

@@ -10,6 +10,8 @@ import { isNone } from '../delays/distribution';
 import { SYSTEMS } from '../systems';
 import { systemSetting } from '../systems/measured';
 import { whyNotDone, whyNotKind, whyNotSetAt } from '../systems/support';
+import type { FailureName } from '../cluster/failures';
+import { shortestObserveMs } from './failureTrials';
 import { nodesNamed } from './faultSchedule';
 import { hasClients } from '../cluster/load';
 import { DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS, type Fields } from './fields';
@@ -40,6 +42,7 @@ export function* contradictionsIn(fields: Fields): Generator<Contradiction> {
   yield* imprecisionIn(fields);
   yield* unequalLogsIn(fields);
   yield* foreignFieldsIn(fields);
+  yield* unsuitedToFailureIn(fields);
   yield* unknownNodesIn(fields);
 }
 
@@ -89,7 +92,7 @@ function* impossibleLeaderIn({ kind, cluster, conditions }: Fields): Generator<C
  * accepted, because stored runs contain them.
  */
 function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
-  const { system, engine, kind, cluster, conditions, environment } = fields;
+  const { system, engine, kind, failure, cluster, conditions, environment } = fields;
   if (system === undefined) return;
   if (engine === 'simulation') {
     yield {
@@ -114,7 +117,9 @@ function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
     'environment.extraEntries': environment.extraEntries.length > 0,
   };
   const refusals = [
-    { path: ['kind'], why: whyNotKind(kind, system) },
+    failure === undefined
+      ? { path: ['kind'], why: whyNotKind(kind, system) }
+      : { path: ['failure'], why: whyNoClientFor(failure, system) },
     ...Object.entries(isChosen).map(([path, chosen]) => ({
       path: path.split('.'),
       why: chosen ? whyNotSetAt(path, system) : null,
@@ -125,6 +130,26 @@ function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
     })),
   ];
   for (const { path, why } of refusals) if (why !== null) yield { path, message: asClause(why) };
+}
+
+function whyNoClientFor(failure: FailureName, system: Fields['system']): string | null {
+  const why = whyNotKind('workload', system);
+  return why && `${failure} needs a client: ${why}`;
+}
+
+function* unsuitedToFailureIn(fields: Fields): Generator<Contradiction> {
+  const { failure, kind, conditions, observeMs } = fields;
+  if (failure === undefined) return;
+  if (kind !== 'workload')
+    yield { path: ['kind'], message: `the failure ${failure} runs as a workload, so it cannot be ${kind}` };
+  if (conditions.timeline.length > 0)
+    yield { path: ['failure'], message: `${failure} takes the place of a fault schedule: use only one` };
+  const leastMs = shortestObserveMs(failure, fields);
+  if (observeMs !== null && observeMs < leastMs)
+    yield {
+      path: ['observeMs'],
+      message: `the outcome of ${failure} shows only after ${leastMs} ms at these timeouts`,
+    };
 }
 
 function* imprecisionIn({ kind, trials = DEFAULT_MAX_TRIALS, precision }: Fields): Generator<Contradiction> {
@@ -216,7 +241,8 @@ function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
       message: `${kind} has no heartbeat offset: this applies only to ${kindsWith('struck')}`,
     };
   }
-  if (kind === 'workload' && !hasClients(cluster) && whyNotKind(kind, fields.system) === null) {
+  const hasClient = hasClients(cluster) || fields.failure !== undefined;
+  if (kind === 'workload' && !hasClient && whyNotKind(kind, fields.system) === null) {
     yield {
       path: ['cluster', 'clientLoadPerSecond'],
       message: `a workload needs clients: set ${byAudience({ terminal: 'clientLoadPerSecond', window: 'the client load' })} above 0, or a number of clients`,

@@ -4,6 +4,7 @@ import { DEFAULT_MAX_TRIALS } from './precision';
 import type { CommonSettings } from '../cluster/settings';
 import { asSystemHasThem } from '../systems/measured';
 import { contradictionsIn } from './contradictions';
+import { FAILURE_TRIALS, withFailureDefaults } from './failureTrials';
 import {
   crashModeSchema,
   DEFAULT_OBSERVE_MS,
@@ -34,26 +35,34 @@ type ExperimentCluster = CommonSettings & {
   readonly nodeTimeouts?: 'in the conditions: convert with settingsOf or asExperimentFields';
 };
 
-/** Validates an experiment and fills in the defaults for its kind. Parsing is idempotent. */
-export const experimentSchema = experimentFields
+/**
+ * Validates the base of a sweep, and fills in the defaults for its kind. Those of a failure are left to the cells,
+ * because they follow each cell's timeouts.
+ */
+export const baseExperimentSchema = experimentFields
   .superRefine((fields, context) => {
     for (const { path, message } of contradictionsIn(fields)) {
       context.addIssue({ code: 'custom', path: [...path], message });
     }
   })
   .transform((fields) => {
-    const { kind, system } = fields;
+    const { kind, system, failure, engine } = fields;
     const { outage, observes } = KIND_TRAITS[kind];
     const common: CommonSettings =
       system === undefined ? fields.cluster : asSystemHasThem(system, fields.cluster);
     const cluster: ExperimentCluster = common;
+    const trials = failure === undefined ? DEFAULT_TRIALS : FAILURE_TRIALS[engine];
+    const observeMs = observes && failure === undefined ? DEFAULT_OBSERVE_MS : null;
     return {
       ...fields,
       cluster,
       name: fields.name ?? fields.kind,
-      trials: fields.trials ?? (fields.precision === null ? DEFAULT_TRIALS : DEFAULT_MAX_TRIALS),
+      trials: fields.trials ?? (fields.precision === null ? trials : DEFAULT_MAX_TRIALS),
       outageMs: outage ? (fields.outageMs ?? DEFAULT_OUTAGE_MS) : null,
-      observeMs: observes ? (fields.observeMs ?? DEFAULT_OBSERVE_MS) : null,
+      observeMs: fields.observeMs ?? observeMs,
     };
   });
+
+/** Validates an experiment and fills in the defaults for its kind and its failure. Parsing is idempotent. */
+export const experimentSchema = baseExperimentSchema.transform((fields) => withFailureDefaults(fields));
 export type Experiment = z.infer<typeof experimentSchema>;

@@ -21,7 +21,7 @@ export const EXPERIMENT_KINDS = [
  * - `leader-removal`: the leader is removed and transfers leadership. It is added again before the next trial.
  * - `rejoin-after-partition`: a follower is cut off for `outageMs` and then reconnected.
  * - `steady`: the cluster runs undisturbed for `observeMs`. Any election is spurious.
- * - `workload`: like `steady`, with clients whose commands are measured.
+ * - `workload`: like `steady`, with clients whose commands are measured, and optionally a named failure.
  */
 export const experimentKindSchema = z.enum(EXPERIMENT_KINDS);
 export type ExperimentKind = z.infer<typeof experimentKindSchema>;

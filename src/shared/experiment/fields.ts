@@ -3,6 +3,7 @@ import { conditionsSchema, DEFAULT_CONDITIONS } from './conditions';
 import { IDEAL, statedEnvironmentSchema } from './environment';
 import { experimentKindSchema } from './experimentKinds';
 import { precisionSchema } from './precision';
+import { failureNameSchema } from '../cluster/failures';
 import { clusterSettingsSchema, DEFAULT_SETTINGS } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { MAX_TRIAL_MS } from './faultSchedule';
@@ -28,10 +29,13 @@ export const MAX_STRETCH = 8;
 export const DEFAULT_TRIALS = 100;
 export const DEFAULT_OUTAGE_MS = 1000;
 export const DEFAULT_OBSERVE_MS = 10_000;
+export const SHORTEST_OBSERVE_MS = 100;
 export const DEFAULT_TRIAL_CAP_MS = 30_000;
 
 export const experimentFields = z.strictObject({
   kind: experimentKindSchema.default('leader-crash'),
+  /** The named failure of each trial. It needs the kind `workload`, which is then the default. */
+  failure: z.optional(failureNameSchema),
   /** Display name, also used in the run folder's name. Defaults to the kind. */
   name: z.string().trim().min(1).max(80).optional(),
   engine: engineSchema.default('processes'),
@@ -53,8 +57,11 @@ export const experimentFields = z.strictObject({
   /** How long a cut, a pause or an isolation lasts, ms; null for kinds without one. */
   outageMs: z.number().min(1).max(MAX_TRIAL_MS).nullable().default(null),
   /** How long a trial observes the cluster, ms; null for kinds that end with recovery. */
-  observeMs: z.number().min(100).max(MAX_TRIAL_MS).nullable().default(null),
-  /** Number of trials, or the maximum if `precision` is set. Defaults to 100, or 20 000 with `precision`. */
+  observeMs: z.number().min(SHORTEST_OBSERVE_MS).max(MAX_TRIAL_MS).nullable().default(null),
+  /**
+   * Number of trials, or the maximum if `precision` is set. Defaults to 100, to 20 000 with `precision`, and to
+   * `FAILURE_TRIALS` with a failure.
+   */
   trials: z.int().min(1).max(MAX_TRIALS).optional(),
   /** The precision at which the run stops early. If null, precision does not end the run. */
   precision: precisionSchema.nullable().default(null),

@@ -4,6 +4,7 @@ import type { CommonSettings } from '../cluster/settings';
 
 /** An experiment's kind of trial, with the parameters that the kind uses. */
 interface Task extends Pick<Experiment, 'kind'> {
+  readonly failure?: Experiment['failure'];
   readonly crash?: Experiment['crash'];
   readonly outageMs?: number;
   readonly observeMs?: number;
@@ -18,9 +19,10 @@ export function methodOf(
   return durabilityOf(experiment) === 'fsync' ? 'fast, flushed' : 'fast, no flush';
 }
 
-export function taskOf({ kind, crash, outageMs, observeMs }: Experiment): Task {
+export function taskOf({ kind, failure, crash, outageMs, observeMs }: Experiment): Task {
   return {
     kind,
+    ...(failure !== undefined && { failure }),
     ...(kind === 'leader-crash' && { crash }),
     ...(outageMs !== null && { outageMs }),
     ...(observeMs !== null && { observeMs }),

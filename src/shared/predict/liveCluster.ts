@@ -1,6 +1,6 @@
 import { percentTick, plural } from '../basics/format';
 import { same } from '../basics/same';
-import { isSameLoad } from '../cluster/load';
+import { isSameLoad, NO_LOAD } from '../cluster/load';
 import { machineSettingsOf } from '../cluster/machineSettings';
 import { hasNodeTimeouts, withNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { Remark } from '../cluster/remarks';
@@ -12,6 +12,7 @@ import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields, withJudged } from '../experiment/liveSettings';
 import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
 import { SYSTEMS } from '../systems';
+import { usualSettings } from '../systems/measured';
 import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
 import { adviceEnvironmentOf } from './adviceEnvironment';
 import { asSimulated, describeLive, type ClusterDescription } from './description';
@@ -55,9 +56,15 @@ export function loadRemarks(
   ];
 }
 
+/** Replaces Live's load with the one that a command has if none is stated, so that a failure brings its own client. */
+function withoutOwnLoad(live: WantedCluster): WantedCluster {
+  const clientLoadPerSecond = live.system === undefined ? 0 : usualSettings(live.system).clientLoadPerSecond;
+  return { ...live, ...NO_LOAD, clientLoadPerSecond };
+}
+
 /** Gives an experiment the live cluster's settings, disk and stalls. The experiment's engine must suit the system. */
 export function withLiveCluster(experiment: Experiment, live: WantedCluster): Experiment {
-  const { system, ...settings } = live;
+  const { system, ...settings } = experiment.failure === undefined ? live : withoutOwnLoad(live);
   const { engine, kind, conditions, environment, trialCapMs } = experiment;
   const isSimulated = engine === 'simulation';
   // The rate of commands is the subject of a workload, so it is not capped.

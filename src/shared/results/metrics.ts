@@ -26,6 +26,7 @@ export interface Reading {
 interface Subject {
   readonly kind: ExperimentKind;
   readonly clients: boolean;
+  readonly hasFailure: boolean;
 }
 
 interface Definition {
@@ -217,6 +218,17 @@ const TABLE = [
     read: ({ clients }) => alone(clients?.downtimeMs.p99),
   },
   {
+    id: 'withoutCommits',
+    short: 'Without commits',
+    name: 'time without commits',
+    about: 'Share of the observation time that outages took, mean over all trials.',
+    unit: 'share',
+    columns: ['share_without_commits'],
+    better: 'less',
+    isOf: ({ hasFailure }) => hasFailure,
+    read: ({ availability }) => alone(availability?.shareWithoutCommits),
+  },
+  {
     id: 'throughput',
     short: 'Throughput',
     name: 'throughput',
@@ -299,12 +311,16 @@ function throughputDetails({ clients }: RunSummary, { cluster }: Experiment): De
 }
 
 /** Returns the metrics that apply to any of the experiment kinds. Every kind has at least one. */
-export function metricsOfKinds(kinds: readonly ExperimentKind[], clients: boolean): readonly Metric[] {
-  return METRICS.filter(({ isOf }) => kinds.some((kind) => isOf({ kind, clients })));
+export function metricsOfKinds(
+  kinds: readonly ExperimentKind[],
+  clients: boolean,
+  hasFailure = false,
+): readonly Metric[] {
+  return METRICS.filter(({ isOf }) => kinds.some((kind) => isOf({ kind, clients, hasFailure })));
 }
 
-export function metricsOfRun({ kind, cluster }: Experiment): readonly Metric[] {
-  return metricsOfKinds([kind], hasClients(cluster));
+export function metricsOfRun({ kind, cluster, failure }: Experiment): readonly Metric[] {
+  return metricsOfKinds([kind], hasClients(cluster), failure !== undefined);
 }
 
 /**
@@ -337,9 +353,14 @@ const HEADLINES: Readonly<Record<ExperimentKind, readonly [MetricId, ...MetricId
   workload: ['commitP99', 'commitP50', 'clientP99', 'throughput'],
 };
 
+const HEADLINES_OF_FAILURE: readonly MetricId[] = ['clientP50', 'withoutCommits'];
+
 /** Returns the most important metrics for an experiment kind, in order, limited to those in `among`. */
 export function headlinesOfKind(kind: ExperimentKind, among: readonly Metric[]): readonly Metric[] {
-  return HEADLINES[kind].flatMap((id) => among.filter((metric) => metric.id === id));
+  const hasFailure = among.some(({ id }) => id === 'withoutCommits');
+  return (hasFailure ? HEADLINES_OF_FAILURE : HEADLINES[kind]).flatMap((id) =>
+    among.filter((metric) => metric.id === id),
+  );
 }
 
 /** Returns the metric with this id from `among`, or the first metric if there is no match. */

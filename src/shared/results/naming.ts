@@ -26,6 +26,7 @@ const { kind, nodes, electionTimeout, preVote, checkQuorum, persist, latency, pl
 const ALWAYS: readonly Description[] = [kind, nodes, electionTimeout];
 /** The settings that come first, because a long name loses its end. */
 const LEADING = [
+  SETTINGS.failure.path,
   kind.path,
   'system',
   ...[nodes, electionTimeout, preVote, checkQuorum, persist, latency, places].map(({ path }) => path),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { plural } from '../basics/format';
 import { SAFETY_PROPERTIES } from '../safety/violation';
+import { availabilityStatisticsSchema } from './availability';
 import { failedTermClassSchema, SPURIOUS_CAUSES } from './trialRecord';
 
 const unit = z.number().min(0).max(1);
@@ -64,6 +65,8 @@ const statisticsShape = {
       commitP99Ms: ms,
     })
     .optional(),
+  /** Present only for a named failure. */
+  availability: availabilityStatisticsSchema.optional(),
 };
 const statisticsSchema = z.object(statisticsShape);
 

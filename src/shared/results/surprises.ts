@@ -12,19 +12,28 @@ const NOTABLE_INTERVAL = 0.25;
 export function surprisesIn(
   results: readonly { readonly experiment: Experiment; readonly summary: RunSummary }[],
 ): string[] {
-  return [preVoteAloneInWords, commandIntervalInWords].flatMap((inWords) =>
+  return [preVoteAloneInWords, commandIntervalInWords, stuckInWords].flatMap((inWords) =>
     results.flatMap(({ experiment, summary }) => inWords(experiment, summary) ?? []).slice(0, 1),
   );
 }
 
 /** Says that the interval between commands is much of the client downtime, or returns null if it is not. */
-function commandIntervalInWords({ cluster }: Experiment, { clients }: RunSummary): string | null {
-  const medianMs = clients?.downtimeMs.p50 ?? null;
+function commandIntervalInWords(
+  { cluster }: Experiment,
+  { clients, availability }: RunSummary,
+): string | null {
+  const medianMs = availability?.outcome === 'unaffected' ? null : (clients?.downtimeMs.p50 ?? null);
   if (medianMs === null || cluster.clients || cluster.clientLoadPerSecond === 0) return null;
   const intervalMs = 1000 / cluster.clientLoadPerSecond;
   return intervalMs < NOTABLE_INTERVAL * medianMs
     ? null
     : `Client downtime includes the wait for the next command, and commands are ${duration(intervalMs)} apart. Raise the client load to measure the outage itself.`;
+}
+
+function stuckInWords(_: Experiment, { availability }: RunSummary): string | null {
+  return availability?.trials.stuck
+    ? 'A trial that is stuck has the observation time as its downtime. The outage lasts until the failure is repaired.'
+    : null;
 }
 
 /** Says why PreVote did not protect a healthy leader of the built-in nodes, or returns null if nothing suggests that. */

@@ -5,6 +5,7 @@ import { recordedCrashSchema } from '../experiment/experiment';
 import { engineSchema } from '../experiment/fields';
 import { experimentKindSchema, KIND_TRAITS } from '../experiment/experimentKinds';
 import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
+import { availabilitySchema } from './availability';
 
 /**
  * This file defines the trials.csv columns that come from a trial's record; `lab/runs/settingColumns.ts` defines the
@@ -55,6 +56,13 @@ const measuredByKind = {
     .regex(/^\d+x[\d.]+( \d+x[\d.]+)*$/, 'counts and milliseconds such as 480x10 15x10.2')
     .nullable()
     .default(null),
+};
+
+/** What a named failure did to the clients. Null without one. In the file, these columns follow the column `failure`. */
+const measuredInFailure = {
+  availability: availabilitySchema.nullable().default(null),
+  /** The share of the experiment's observation time that outages took. */
+  shareWithoutCommits: z.number().min(0).max(1).nullable().default(null),
 };
 
 /**
@@ -116,6 +124,7 @@ export const trialRecordSchema = z.object({
    * the write of term and vote. Built-in nodes only. In the file, this column follows the settings.
    */
   addedDelayMs: msIfMeasured,
+  ...measuredInFailure,
 });
 type Row = z.infer<typeof trialRecordSchema>;
 export type TrialField = keyof Row;
@@ -129,7 +138,9 @@ export function splitVoteOf({ kind, splitTerms }: Pick<Row, 'kind' | 'splitTerms
   return KIND_TRAITS[kind].elects ? Math.sign(splitTerms) : null;
 }
 
-export const NOT_MEASURED = z.object(measuredByKind).parse({});
+export const NOT_MEASURED = z.object({ ...measuredByKind, ...measuredInFailure }).parse({});
+
+export const FAILURE_COLUMN_NAMES = Object.keys(measuredInFailure).map(columnOf);
 
 /** Fields that have the same value in every trial of a run: its id and settings. */
 export const SAME_IN_A_RUN = [

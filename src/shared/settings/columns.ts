@@ -38,7 +38,7 @@ const COLUMN_ORDER: readonly string[] = [
     'own_latency',
   ],
   ...['reaction', 'loss_bursts', 'extra_entries', 'synchronised_heartbeat', 'crash_offset', 'crash_mode'],
-  ...['outage_ms', 'observe_ms', 'trial_cap_ms', 'stretch', 'transport', 'blocking_writes'],
+  ...['outage_ms', 'observe_ms', 'trial_cap_ms', 'stretch', 'transport', 'blocking_writes', 'failure'],
 ];
 
 /** The settings that describe faults of single nodes and links. */

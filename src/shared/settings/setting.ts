@@ -6,11 +6,12 @@ import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { withUnit, type ValueForm } from './valueForms';
 
 /**
- * The settings that a sweep can vary, in the order in which they are applied. Order matters: the kind determines which
- * other settings apply, the width and a percentage heartbeat depend on the minimum timeout, and the nodes that are
- * down depend on the leader.
+ * The settings that a sweep can vary, in the order in which they are applied. Order matters: a failure implies a kind,
+ * the kind determines which other settings apply, the width and a percentage heartbeat depend on the minimum timeout,
+ * and the nodes that are down depend on the leader.
  */
 export const SETTING_IDS = [
+  'failure',
   'kind',
   'nodes',
   'electionTimeout',

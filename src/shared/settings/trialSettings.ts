@@ -1,5 +1,6 @@
 import { rangeInWords } from '../basics/format';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../basics/ids';
+import { FAILURE_NAMES } from '../cluster/failures';
 import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { NodeTimeout } from '../cluster/settings';
 import type { Conditions } from '../experiment/conditions';
@@ -9,8 +10,15 @@ import {
   DEFAULT_OBSERVE_MS,
   DEFAULT_OUTAGE_MS,
   DEFAULT_TRIAL_CAP_MS,
+  SHORTEST_OBSERVE_MS,
 } from '../experiment/fields';
-import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../experiment/experimentKinds';
+import {
+  EXPERIMENT_KINDS,
+  KIND_TRAITS,
+  KIND_WORDS,
+  type ExperimentKind,
+} from '../experiment/experimentKinds';
+import { withFailureDefaults } from '../experiment/failureTrials';
 import { downInWords } from '../experiment/faultWords';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
 import { defaultCapMs } from '../experiment/trialCap';
@@ -90,7 +98,34 @@ function firstFollowers(count: number, { leader }: Conditions): NodeId[] {
     .slice(0, count);
 }
 
+/** Gives an experiment a kind, without the outage and observation times that this kind does not use. */
+function withKind(kind: ExperimentKind, experiment: Experiment): Experiment {
+  return {
+    ...experiment,
+    kind,
+    outageMs: KIND_TRAITS[kind].outage ? experiment.outageMs : null,
+    observeMs: KIND_TRAITS[kind].observes ? experiment.observeMs : null,
+  };
+}
+
+const NO_FAILURE = 'none';
+
 export const TRIAL_SETTINGS = {
+  failure: setting('failure', {
+    label: 'Failure',
+    about:
+      'A failure that begins each trial, judged by how long clients wait. It implies the kind workload, with a client and an observation time that suit the timeouts.',
+    path: 'failure',
+    phrase: ({ failure }) => failure ?? 'no failure',
+    flag: { group: 'Trial', takes: '<name>' },
+    given: true,
+    example: 'leader-crash,leader-deaf,one-hub',
+    ...orWord(NO_FAILURE, choices(FAILURE_NAMES)),
+    options: [NO_FAILURE, ...FAILURE_NAMES],
+    of: ({ failure = null }) => ({ is: failure }),
+    apply: ({ is }, { failure: _before, ...experiment }) =>
+      is === null ? experiment : { ...withKind('workload', experiment), failure: is },
+  }),
   kind: setting('kind', {
     label: 'Kind',
     about: 'What happens in each trial.',
@@ -103,13 +138,7 @@ export const TRIAL_SETTINGS = {
     ...choices(EXPERIMENT_KINDS),
     inWords: (kind) => KIND_WORDS[kind].title.toLowerCase(),
     of: ({ kind }) => kind,
-    // Reset the outage and observation times if the new kind does not use them.
-    apply: (kind, experiment) => ({
-      ...experiment,
-      kind,
-      outageMs: KIND_TRAITS[kind].outage ? experiment.outageMs : null,
-      observeMs: KIND_TRAITS[kind].observes ? experiment.observeMs : null,
-    }),
+    apply: withKind,
   }),
   candidateTimeout: setting('candidateTimeout', {
     label: 'Candidate timeout',
@@ -214,9 +243,9 @@ export const TRIAL_SETTINGS = {
     listed: 'always',
     given: true,
     example: '1000,10000,60000',
-    ...times(100, MAX_TRIAL_MS),
+    ...times(SHORTEST_OBSERVE_MS, MAX_TRIAL_MS),
     belongsTo: ({ kind }) => KIND_TRAITS[kind].observes,
-    of: ({ observeMs }) => observeMs ?? DEFAULT_OBSERVE_MS,
+    of: (experiment) => withFailureDefaults(experiment).observeMs ?? DEFAULT_OBSERVE_MS,
     apply: (observeMs, experiment) => ({ ...experiment, observeMs }),
   }),
   trialCap: setting('trialCap', {

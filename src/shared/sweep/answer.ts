@@ -2,7 +2,9 @@ import { capitalised, inSeries, rangeInWords } from '../basics/format';
 import type { Metric } from '../results/metrics';
 import { sweepAssumptions } from './baseFacts';
 import { effectInWords, type SweepAnswer } from './effect';
-import { experimentOfCell, gridSize } from './grid';
+import { failureAnswer } from './failureAnswer';
+import { failureTable } from './failureTable';
+import { experimentOfCell, gridSize, hasFailures } from './grid';
 import { leftOutInWords } from './leftOut';
 import { axesAcross, labelOf, linesAlong, linesInWords } from './lines';
 import {
@@ -18,14 +20,16 @@ import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
 import { unusedAxisInWords } from './unusedAxes';
 
+export const UNFINISHED = 'The sweep is unfinished, so this may change.';
+
 /** With more ranges than this, the headline gives only the shortest and the longest. */
 const MOST_RANGES = 4;
 /** The cluster size from which a constant latency hides most split votes. */
 const JITTER_MATTERS_FROM = 7;
 
 /**
- * Answers a sweep over timeout ranges with the recommended ones, and any other sweep with the effect of its first
- * setting on `metric`. Returns null if too few cells have a value.
+ * Answers a sweep with failures by the designs that survive them, one over timeout ranges by the recommended ranges, and
+ * any other by the effect of its first setting on `metric`. Returns null if too few cells have a value.
  */
 export function sweepAnswer(
   sweep: Sweep,
@@ -33,15 +37,19 @@ export function sweepAnswer(
   metric: Metric,
   isFinished: boolean,
 ): SweepAnswer | null {
-  const along = rangeAxis(sweep);
-  const answer =
-    along === null
-      ? (effectInWords(sweep, cells, metric) ?? withoutEffect(sweep))
-      : rangesInWords(sweep, cells, along);
+  const answer = findingOf(sweep, cells, metric);
   if (answer === null) return null;
-  const doubt = isFinished ? [] : ['The sweep is unfinished, so this may change.'];
+  const doubt = isFinished ? [] : [UNFINISHED];
   const remarks = remarksOnSettings(sweep).filter((sentence) => sentence !== answer.why);
-  return { ...answer, why: [...doubt, answer.why, ...remarks, basisOf(sweep)].join(' ') };
+  return { ...answer, why: [...doubt, answer.why, ...remarks, basisOf(sweep)].filter(Boolean).join(' ') };
+}
+
+function findingOf(sweep: Sweep, cells: readonly (SweepCell | null)[], metric: Metric): SweepAnswer | null {
+  const table = failureTable(sweep);
+  if (table !== null) return failureAnswer(table, cells);
+  const along = rangeAxis(sweep);
+  if (along !== null) return rangesInWords(sweep, cells, along);
+  return effectInWords(sweep, cells, metric) ?? withoutEffect(sweep);
 }
 
 function withoutEffect(sweep: Sweep): SweepAnswer | null {
@@ -65,7 +73,9 @@ function basisOf(sweep: Sweep): string {
       !cluster.places
     );
   });
-  return isFlattered ? `${basis} Without jitter, large clusters split fewer votes than real ones do.` : basis;
+  return isFlattered && !hasFailures(sweep)
+    ? `${basis} Without jitter, large clusters split fewer votes than real ones do.`
+    : basis;
 }
 
 function rangesInWords(sweep: Sweep, results: readonly (SweepCell | null)[], along: number): SweepAnswer {

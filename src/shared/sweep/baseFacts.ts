@@ -1,5 +1,6 @@
 import { count } from '../basics/format';
 import { isNone } from '../delays/distribution';
+import type { Experiment } from '../experiment/experiment';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { precisionInWords } from '../experiment/precision';
 import { ASSUMED_WRITES_PER_SECOND } from '../predict/advice';
@@ -7,20 +8,22 @@ import { describeExperiment } from '../predict/description';
 import { anyLossInWords, assumptionsInWords } from '../settings/assumptions';
 import { describeSettings } from '../settings/describe';
 import { inSentence } from '../settings/setting';
-import { SETTINGS } from '../settings/settings';
+import { SETTINGS, type SettingId } from '../settings/settings';
 import { sharedBesidesAssumptions } from '../results/naming';
 import { cellLossesInWords } from './fileLoss';
-import { cellExperiments } from './grid';
+import { cellExperiments, hasFailures } from './grid';
 import type { Sweep } from './sweep';
 
 type Fact = readonly [name: string, value: string];
 
 /** Lists the settings that a sweep holds constant, as name-value pairs. Unremarkable defaults are omitted. */
 export function baseFacts(sweep: Sweep): readonly Fact[] {
-  const { base, axes, stop, heartbeat } = sweep;
+  const { axes, stop, heartbeat } = sweep;
+  const { base, scaled } = withFailureSettings(sweep);
   const losses = pingLossFacts(sweep);
   const varied = new Set(axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
   if (losses.length > 0) varied.add('loss');
+  for (const id of scaled) varied.add(id);
   const keepsShare = varied.has('timeoutMin') && heartbeat === 'proportional';
   const shared = describeSettings(base, 'short').flatMap(({ label, value, decides }): Fact[] => {
     const left = decides.filter((what) => !varied.has(what));
@@ -35,7 +38,27 @@ export function baseFacts(sweep: Sweep): readonly Fact[] {
     return [[inSentence(label), own ?? '']];
   });
   const end = 'trials' in stop ? `after ${count(stop.trials)} trials` : `at ${precisionInWords(stop)}`;
-  return [...shared, ...losses, ['each cell stops', end]];
+  return [...shared, ...scaledFacts(scaled), ...losses, ['each cell stops', end]];
+}
+
+/** Gives a sweep's base the client and the observation time of its failures, and names those that differ by cell. */
+function withFailureSettings(sweep: Sweep): { base: Experiment; scaled: readonly SettingId[] } {
+  if (!hasFailures(sweep)) return { base: sweep.base, scaled: [] };
+  const cells = cellExperiments(sweep).flatMap((cell) => cell ?? []);
+  const isVaried = (id: SettingId): boolean =>
+    sweep.axes.some(({ parameter }) => SETTINGS[parameter].decides.includes(id));
+  let { base } = sweep;
+  const scaled: SettingId[] = [];
+  for (const id of (['load', 'observe'] as const).filter((each) => !isVaried(each))) {
+    const [value = '', ...others] = new Set(cells.map(SETTINGS[id].read));
+    if (others.length > 0) scaled.push(id);
+    else base = SETTINGS[id].apply(value, base);
+  }
+  return { base, scaled };
+}
+
+function scaledFacts(scaled: readonly SettingId[]): Fact[] {
+  return scaled.map((id) => [inSentence(SETTINGS[id].label), 'scaled to the timeouts']);
 }
 
 /** The settings that `baseFacts` lists in any case, and the loss, which has words of its own. */
@@ -45,11 +68,11 @@ const NOT_ASSUMPTIONS = (['kind', 'nodes', 'electionTimeout', 'heartbeat', 'loss
 
 /** Returns the network, the load and the phrases of `assumptionsInWords` that hold in every cell, and any assumed write rate. */
 export function sweepAssumptions(sweep: Sweep): string[] {
-  const { base, axes } = sweep;
-  const varied = axes.map(({ parameter }) => SETTINGS[parameter].path);
+  const { base, scaled } = withFailureSettings(sweep);
+  const varied = [...sweep.axes.map(({ parameter }) => parameter), ...scaled].map((id) => SETTINGS[id].path);
   return [
     ...sharedBesidesAssumptions([{ experiment: base }], [...varied, ...NOT_ASSUMPTIONS]),
-    ...pingLossFacts(sweep).map((fact) => fact.join(' ')),
+    ...[...scaledFacts(scaled), ...pingLossFacts(sweep)].map((fact) => fact.join(' ')),
     ...anyLossInWords(base.cluster, varied),
     ...assumptionsInWords(base, varied),
     ...(assumesWriteRate(sweep)

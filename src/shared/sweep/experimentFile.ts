@@ -6,6 +6,7 @@ import { isRecord } from '../basics/isRecord';
 import { statedWrite, withFlush } from '../experiment/chargedWrites';
 import { keepAsTyped, readYaml } from '../files/yamlText';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
+import { FAILURE_TRIALS } from '../experiment/failureTrials';
 import { defaultSeed } from '../experiment/seed';
 import { clusterSettingsSchema } from '../cluster/settings';
 import { durationMs } from '../basics/quantity';
@@ -14,6 +15,7 @@ import { SETTING_IDS, SETTINGS, type SettingId } from '../settings/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFields';
 import { withFieldsRead } from '../files/fieldForms';
+import { failureOfBase } from './axis';
 import { withFilesRead, type ReadDelays } from './namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep } from './sweep';
 import { parseFile, type FileForm } from '../files/parseFile';
@@ -130,12 +132,22 @@ function completeSweep(given: unknown): unknown {
   const read = withFieldsRead(given);
   if (!isRecord(read)) return read;
   const { base, axes } = read;
-  const whole = { ...read, base: withDefaults(base) };
+  const failure = Array.isArray(axes) ? failureOfBase(axes) : undefined;
+  const completed = withDefaults(
+    failure && isRecord(base ?? {}) ? { failure, ...(isRecord(base) && base) } : base,
+  );
+  const whole = { ...usualStopOf(completed), ...read, base: completed };
   if (!isRecord(base) || base['system'] === undefined || !Array.isArray(axes)) return whole;
   const ofSystem = axes.map((axis: unknown) =>
     isRecord(axis) ? { ...axis, parameter: systemParameter(axis['parameter'], axis['values']) } : axis,
   );
   return { ...whole, axes: ofSystem };
+}
+
+/** Returns the stopping rule of a sweep with failures that states none, and no field for any other sweep. */
+function usualStopOf(base: unknown): Partial<Pick<Sweep, 'stop'>> {
+  if (!isRecord(base) || base['failure'] === undefined) return {};
+  return { stop: { trials: FAILURE_TRIALS[base['engine'] === 'simulation' ? 'simulation' : 'processes'] } };
 }
 
 export type Described =
@@ -150,12 +162,16 @@ export function parseEither(text: string, name: string): Described {
     : { type: 'experiment', experiment: parseExperiment(text, name) };
 }
 
-/** Fills in defaults for the seed and for the fields missing from `cluster`. */
+/** Fills in defaults for the seed, for the kind of a failure and for the fields missing from `cluster`. */
 function withDefaults(given: unknown): unknown {
   const fields = withFieldsRead(given ?? {});
   if (!isRecord(fields)) return fields;
   const seed = defaultSeed(fields['engine'] === 'simulation' ? 'simulation' : 'processes');
-  const read: Record<string, unknown> = { seed, ...fields };
+  const read: Record<string, unknown> = {
+    seed,
+    ...(fields['failure'] !== undefined && { kind: 'workload' }),
+    ...fields,
+  };
   const system = measuredSystemSchema.safeParse(read['system']);
   if (system.success) {
     const { cluster = {} } = read;

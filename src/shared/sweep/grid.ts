@@ -3,13 +3,14 @@ import { cached } from '../basics/cache';
 import { issueInWords } from '../basics/issues';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { EXPERIMENT_KINDS, type ExperimentKind } from '../experiment/experimentKinds';
+import { NEEDS_CLIENT, withFailureDefaults } from '../experiment/failureTrials';
 import type { StopRule } from '../experiment/precision';
 import { usualStretch } from '../experiment/stretching';
 import type { SweepAxis } from './axis';
 import { withPingLoss, type PingLosses } from './pingLosses';
 import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
-import { mostPerSecond } from '../cluster/load';
+import { hasClients, mostPerSecond } from '../cluster/load';
 
 /** This file maps a sweep's axes to its cells, which are numbered from 0 with the last axis varying fastest. */
 
@@ -52,15 +53,23 @@ export function valuesOf(axes: Axes, cell: number): string[] {
 }
 
 export function kindsOf({ base, axes }: Pick<Grid, 'base' | 'axes'>): readonly ExperimentKind[] {
+  if (axes.some(({ parameter }) => parameter === 'failure')) return ['workload'];
   const varied = axes.find(({ parameter }) => parameter === 'kind')?.values;
   return varied === undefined ? [base.kind] : EXPERIMENT_KINDS.filter((kind) => varied.includes(kind));
+}
+
+/** Whether any of a sweep's cells has a named failure. */
+export function hasFailures({ base, axes }: Pick<Grid, 'base' | 'axes'>): boolean {
+  return base.failure !== undefined || axes.some(({ parameter }) => parameter === 'failure');
 }
 
 /** Returns the highest client load of any cell, in commands/s. Infinity if it is closed-loop or `clients` varies. */
 export function mostClientLoad({ base, axes }: Pick<Grid, 'base' | 'axes'>): number {
   if (axes.some(({ parameter }) => parameter === 'clients')) return Infinity;
   const varied = axes.find(({ parameter }) => parameter === 'load')?.values;
-  return varied === undefined ? mostPerSecond(base.cluster) : Math.max(...varied.map(Number));
+  return varied === undefined
+    ? mostPerSecond(withFailureDefaults(base).cluster)
+    : Math.max(...varied.map(Number));
 }
 
 /** Describes a cell by its axis values, such as `Election timeout 150-300 ms, Latency 15 ms`. */
@@ -99,6 +108,9 @@ export function cellOf(
     }
   }
   if (takesPingLosses(sweep)) experiment = withPingLoss(experiment, sweep.pingLosses ?? []);
+  const isLoadVaried = varied.has('load') || varied.has('clients');
+  if (experiment.failure !== undefined && isLoadVaried && !hasClients(experiment.cluster))
+    return { illegal: `The cell with ${where} is invalid: ${NEEDS_CLIENT}` };
   const parsed = experimentSchema.safeParse(experiment);
   if (parsed.success) {
     const { data } = parsed;

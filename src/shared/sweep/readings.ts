@@ -2,7 +2,7 @@ import { withDelayLabels } from '../delays/distribution';
 import { SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepCell } from './sweepData';
-import { kindsOf, mostClientLoad, valuesOf } from './grid';
+import { hasFailures, kindsOf, mostClientLoad, valuesOf } from './grid';
 import type { Sweep } from './sweep';
 import type { SweepAxis } from './axis';
 import { plural, UNKNOWN } from '../basics/format';
@@ -11,7 +11,7 @@ import { cellWords, readingWords } from '../results/metricWords';
 
 /** The metrics that a sweep's cells have; at least one. */
 export function metricsOf(sweep: Pick<Sweep, 'base' | 'axes'>): readonly Metric[] {
-  return metricsOfKinds(kindsOf(sweep), mostClientLoad(sweep) > 0);
+  return metricsOfKinds(kindsOf(sweep), mostClientLoad(sweep) > 0 || hasFailures(sweep), hasFailures(sweep));
 }
 
 /** Returns a sweep's headline metrics, which are shown first and in compact views. */

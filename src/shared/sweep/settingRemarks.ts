@@ -6,6 +6,7 @@ import { settingsOf } from '../experiment/liveSettings';
 import { defaultCapMs } from '../experiment/trialCap';
 import { SETTING_IDS, SETTINGS, type SettingId } from '../settings/settings';
 import { quotedLabel, unusedInWords } from '../settings/unused';
+import { leftOutFailures } from './failureAxis';
 import { cellExperiments } from './grid';
 import type { Sweep } from './sweep';
 import { unusedAxisInWords } from './unusedAxes';
@@ -30,6 +31,7 @@ export function remarksOnSettings(
   const isChosen = (id: SettingId): boolean =>
     !SETTINGS[id].isDefault(base) && (id !== 'trialCap' || base.trialCapMs !== defaultCapMs(base));
   return [
+    ...leftOutFailures(sweep),
     withheldRemark(experiments),
     ...axes.map((_, along) => unusedAxisInWords(sweep, along, name)),
     ...fixed.filter(isChosen).map((id) => unusedInWords(id, experiments, name, SETTINGS[id].label)),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { experimentSchema } from '../experiment/experiment';
+import { baseExperimentSchema } from '../experiment/experiment';
 import { MAX_STRETCH, MAX_TRIALS } from '../experiment/fields';
 import {
   downtimePrecisionShape,
@@ -43,7 +43,7 @@ export const sweepSchema = z
     /** The sweep's display name, also used in its folder name. */
     name: z.string().trim().min(1).max(80).default('sweep'),
     /** The settings from which each cell is derived, including its seed. The name and number of trials are ignored. */
-    base: experimentSchema,
+    base: baseExperimentSchema,
     axes: z
       .array(sweepAxisSchema)
       .min(1, { error: 'a sweep must vary at least one setting', abort: true })

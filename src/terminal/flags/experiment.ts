@@ -1,7 +1,8 @@
 import type { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import { withFast, withFlush } from '../../shared/experiment/chargedWrites';
-import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { baseExperimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { FAILURE_TRIALS, withFailureDefaults } from '../../shared/experiment/failureTrials';
 import { engineSchema, MAX_SEED, MAX_TRIALS } from '../../shared/experiment/fields';
 import { durationMs } from '../../shared/basics/quantity';
 import { issueInWords, oneOf } from '../../shared/basics/issues';
@@ -137,11 +138,13 @@ export const CELL_FLAGS = {
   }),
 } satisfies Flags;
 
+export const FAILURE_TRIALS_HELP = `with a failure ${FAILURE_TRIALS.simulation} simulated, ${FAILURE_TRIALS.processes} real`;
+
 export const EXPERIMENT_FLAGS = {
   ...CELL_FLAGS,
   ...grouped('Run', {
     trials: describeDefault(
-      `100; with --precision or --target at most ${DEFAULT_MAX_TRIALS}`,
+      `100; with --precision or --target at most ${DEFAULT_MAX_TRIALS}; ${FAILURE_TRIALS_HELP}`,
       integer({ min: 1, max: MAX_TRIALS }, 'Number of trials'),
     ),
     precision: precision(
@@ -151,14 +154,19 @@ export const EXPERIMENT_FLAGS = {
 } satisfies Flags;
 
 /** Builds an experiment from the flags. @throws LabError `bad-argument` if the flags conflict */
-export function experimentOf(
+export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): Experiment {
+  return withFailureDefaults(baseOf(flags));
+}
+
+/** Like `experimentOf`, for the base of a sweep, whose cells get the defaults of their failure. */
+export function baseOf(
   flags: Partial<Values<typeof EXPERIMENT_FLAGS>>,
   isDurabilityVaried = false,
 ): Experiment {
   const { engine = 'processes', system, name, trials, precision: wanted } = flags;
   const settings = withTimeout(flags);
   const given = { ...withSettings(settings, system), engine, system };
-  const parsed = experimentSchema.safeParse({
+  const parsed = baseExperimentSchema.safeParse({
     ...given,
     name,
     trials,
@@ -191,7 +199,7 @@ export function overridden(
     concurrency: flags.concurrency ?? base.concurrency,
     seed: flags.seed ?? base.seed,
   };
-  const parsed = experimentSchema.safeParse(given);
+  const parsed = baseExperimentSchema.safeParse(given);
   if (!parsed.success) throw refusal(parsed.error.issues, given);
   requireTaken(settings, given, parsed.data);
   return parsed.data;

@@ -1,5 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
+import { hasClients } from '../../shared/cluster/load';
+import { NEEDS_CLIENT } from '../../shared/experiment/failureTrials';
 import { withJitter } from '../../shared/delays/jitter';
 import { withDefaultHeartbeat } from '../../shared/experiment/liveSettings';
 import { parsePlaces } from '../../shared/delays/placesText';
@@ -109,6 +111,12 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
     },
     base ?? (own ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) }),
   );
+  const isLoadStated = (flags.load ?? flags.clients) !== undefined;
+  if (applied.failure !== undefined && isLoadStated && !hasClients(applied.cluster))
+    throw new LabError(
+      'bad-argument',
+      `${flags.load === undefined ? '--clients' : '--load'}: ${NEEDS_CLIENT}.`,
+    );
   const { jitter = 0 } = flags;
   requireJitterFits([applied.cluster], jitter);
   const cluster = withJitter(applied.cluster, jitter);

@@ -6,11 +6,12 @@ import { withProportionalHeartbeat, cellExperiments, takesPingLosses } from '../
 import { typedName } from '../commandLine/words';
 import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { FAILURE_TRIALS } from '../../shared/experiment/failureTrials';
 import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { systemParameter } from '../../shared/files/clusterFields';
-import { sweepAxisSchema } from '../../shared/sweep/axis';
+import { failureOfBase, sweepAxisSchema } from '../../shared/sweep/axis';
 import type { NamedFile } from '../../shared/delays/linkFiles';
 import { sweepWithFileLoss } from '../../shared/sweep/fileLoss';
 import { valuesWithFilesRead, type ReadDelays } from '../../shared/sweep/namedFiles';
@@ -36,7 +37,7 @@ import {
 import { fileReader } from './delay';
 import { notePingFiles } from './pingFiles';
 import { filesOfFlags, filesWithRates, nodesForSites } from './settings';
-import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
+import { baseOf, CELL_FLAGS, FAILURE_TRIALS_HELP, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
 import { sweepWithFileRates } from './fileRates';
 import { reportUnusedFlags } from './unusedFlags';
@@ -50,10 +51,10 @@ export const SWEEP_FLAGS = {
   ...grouped('Sweep', {
     vary: texts(
       '<name=values>',
-      `Setting to vary (up to 4), with a list (0,5,10) or a range and step (0..30/5). Names: ${PARAMETER_NAMES}`,
+      `Setting to vary (up to 4), with a list (0,5,10) or a range and step (0..30/5). failure=all takes every failure that applies. Names: ${PARAMETER_NAMES}`,
     ),
     trials: describeDefault(
-      `${DEFAULT_TRIALS.simulation} simulated, ${DEFAULT_TRIALS.processes} real`,
+      `${DEFAULT_TRIALS.simulation} simulated, ${DEFAULT_TRIALS.processes} real; ${FAILURE_TRIALS_HELP}`,
       integer({ min: 1, max: MAX_TRIALS }, 'Trials per cell (with --precision, the maximum)'),
     ),
     precision: precision('Stop each cell at this precision, as in measure'),
@@ -82,8 +83,9 @@ export function sweepOf(flags: SweepValues): Sweep {
   const nodes = flags.nodes ?? ((flags.down ?? flags.nodeTimeout) === undefined ? undefined : sizes?.[0]);
   // The cells decide whether the write rate of a file applies, because they may vary the load.
   const persist = flags.persist && { ...flags.persist, files: [] };
-  const base = experimentOf(
-    { ...flags, nodes, persist, jitter: undefined, trials: undefined, precision: undefined },
+  const failure = flags.failure ?? failureOfBase(axes);
+  const base = baseOf(
+    { ...flags, failure, nodes, persist, jitter: undefined, trials: undefined, precision: undefined },
     axes.some(({ parameter }) => parameter === 'durability'),
   );
   refuseVaried(flags, axes);
@@ -91,7 +93,7 @@ export function sweepOf(flags: SweepValues): Sweep {
     name: name ?? axes.map(({ parameter }) => flagOf(parameter)).join(' by '),
     base,
     axes: [...axes, ...downPerLeader(flags, base, axes)],
-    stop: stopOf(flags, base.engine),
+    stop: stopOf(flags, base),
     heartbeat: heartbeat === undefined ? 'proportional' : heartbeatRuleOf(heartbeat),
   };
   const timed = heartbeat === undefined ? withDefaultHeartbeatOfCells(checked(given)) : checked(given);
@@ -132,7 +134,7 @@ export function withFlags(
             trials: trials ?? ('maxTrials' in sweep.stop ? sweep.stop.maxTrials : undefined),
             precision: wanted,
           },
-          base.engine,
+          base,
         )
       : trials === undefined || 'trials' in sweep.stop
         ? sweep.stop
@@ -290,9 +292,9 @@ function listedAxis(typed: string, axisOf: (values: string) => GivenAxis): Given
 
 function stopOf(
   { trials, precision: wanted }: Pick<SweepValues, 'trials' | 'precision'>,
-  engine: Experiment['engine'],
+  { engine, failure }: Experiment,
 ): SweepInput['stop'] {
-  if (wanted === undefined) return { trials: trials ?? DEFAULT_TRIALS[engine] };
+  if (wanted === undefined) return { trials: trials ?? (failure ? FAILURE_TRIALS : DEFAULT_TRIALS)[engine] };
   const maxTrials = trials ?? DEFAULT_MAX_TRIALS;
   return { ...within(maxTrials, wanted), maxTrials };
 }

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { HeldFiles } from '../../../src/lab/runs/heldFiles';
 import { loadTrials } from '../../../src/lab/runs/library';
 import { TraceRecorder } from '../../../src/lab/runs/traces';
-import { asWritten, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { asWritten, recordsHeader } from '../../../src/lab/runs/trialsCsv';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
 import { simulateSweep } from '../../../src/lab/sweep/simulateSweep';
@@ -91,7 +91,7 @@ describe('a replay that differs from the recorded trial', () => {
       ...trial,
       electedMs: trial.electedMs! + 1,
     }));
-    await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(before));
+    await writeFile(join(runsFolder, runId, 'trials.csv'), recordsHeader() + formatTrials(before));
     await expect(traced(runId, 3)).rejects.toThrow(
       'it was simulated by Raft Lab 1.2.3, and this version simulates differently',
     );
@@ -107,7 +107,7 @@ it('a trial of an imported run can be replayed if its CSV has all relevant setti
 it('a trial that a stopped run never reached has no timeline', async () => {
   const runId = await run(simulated({ trials: 5 }));
   const some = (await loadTrials(runsFolder, runId)).slice(0, 2);
-  await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(some));
+  await writeFile(join(runsFolder, runId, 'trials.csv'), recordsHeader() + formatTrials(some));
   await expect(traced(runId, 3)).rejects.toThrow('There is no trial 3 in this run: the run ended earlier.');
   await expect(traced(runId, 5)).rejects.toThrow('this run has trials 0 to 4');
 });

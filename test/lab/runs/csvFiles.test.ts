@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeTerms, TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
-import { parseTrials, RECORDS_HEADER, asWritten, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { parseTrials, recordsHeader, asWritten, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { LabError } from '../../../src/shared/basics/errors';
 import { crashModeSchema, engineSchema } from '../../../src/shared/experiment/fields';
 import { splitVoteOf, TRIAL_COLUMNS } from '../../../src/shared/results/trialColumns';
@@ -90,7 +90,7 @@ describe('trials.csv', () => {
   it.each(['=1+1', '+1', '-1', '@x', '\tx', '\rx'])('puts an apostrophe before the formula %j', (runId) => {
     const row = formatTrials([trialWith({ runId })]);
     expect(row.replace(/^"/, '').startsWith(`'${runId}`)).toBe(true);
-    expect(parseTrials(RECORDS_HEADER + row)[0]?.runId).toBe(runId);
+    expect(parseTrials(recordsHeader() + row)[0]?.runId).toBe(runId);
   });
 
   it('writes every field under its own column, as `String` would', async () => {
@@ -116,14 +116,14 @@ describe('trials.csv', () => {
   it('round-trips through the writer and the parser', async () => {
     await fc.assert(
       fc.property(fc.array(trials, { maxLength: 5 }), (written) => {
-        expect(parseTrials(RECORDS_HEADER + formatTrials(written))).toEqual(written);
+        expect(parseTrials(recordsHeader() + formatTrials(written))).toEqual(written);
       }),
     );
   });
 
   it('drops a last line truncated by a crash at any position', () => {
     const kept = trialWith({ trial: 1 });
-    const whole = RECORDS_HEADER + formatTrials([kept]);
+    const whole = recordsHeader() + formatTrials([kept]);
     const last = formatTrials([trialWith({ trial: 2 })]);
     for (let written = 0; written < last.length; written++) {
       expect(parseTrials(whole + last.slice(0, written))).toEqual([kept]);
@@ -132,21 +132,21 @@ describe('trials.csv', () => {
   });
 
   it('is parsed by column name in any order, ignoring unknown columns', () => {
-    const [header, row] = [RECORDS_HEADER, formatTrials([trialWith()])].map((line) => line.trimEnd());
+    const [header, row] = [recordsHeader(), formatTrials([trialWith()])].map((line) => line.trimEnd());
     const mixed = `note,${header!}\nhello,${row!}\n`;
     expect(parseTrials(mixed)).toEqual([trialWith()]);
   });
 
   it.each(['x', '"x"'])('refuses more columns than the limit, written as %s', (cell) => {
     const more = `,${cell}`.repeat(1000);
-    const [header, row] = [RECORDS_HEADER, formatTrials([trialWith()])].map((line) => line.trimEnd());
+    const [header, row] = [recordsHeader(), formatTrials([trialWith()])].map((line) => line.trimEnd());
     expect(() => parseTrials(`${header}${more}\n${row}${more}\n`)).toThrow(/1,?000 columns/);
   });
 
   it('without engine and kind columns is read as leader crashes of real processes', () => {
     const older = (line: string): string => line.replace(/(,[^,]*){21}\r\n$/, '\r\n');
     const row = formatTrials([trialWith({ engine: 'simulation' })]);
-    expect(parseTrials(older(RECORDS_HEADER) + older(row))).toEqual([
+    expect(parseTrials(older(recordsHeader()) + older(row))).toEqual([
       trialWith({ engine: 'processes', startedOver: null }),
     ]);
   });
@@ -154,7 +154,7 @@ describe('trials.csv', () => {
   it('treats a whitespace-only field as empty, not as 0', () => {
     const rows = [CAPPED, { ...CAPPED, trial: 1 }].map((given) => formatTrials([trialWith(given)]));
     const blank = rows.map((row) => row.replace('1160,,,,1', '1160, , ,\t,1'));
-    expect(parseTrials(RECORDS_HEADER + blank.join(''))).toEqual([
+    expect(parseTrials(recordsHeader() + blank.join(''))).toEqual([
       trialWith(CAPPED),
       trialWith({ ...CAPPED, trial: 1 }),
     ]);
@@ -163,13 +163,13 @@ describe('trials.csv', () => {
   it('skips empty lines, also among rows with quoted fields', () => {
     const quoted = formatTrials([trialWith({ runId: 'one, of two' })]);
     for (const row of [formatTrials([trialWith()]), quoted]) {
-      expect(parseTrials(`${RECORDS_HEADER}${row}\r\n${row}\r\n`)).toHaveLength(2);
+      expect(parseTrials(`${recordsHeader()}${row}\r\n${row}\r\n`)).toHaveLength(2);
     }
   });
 
   it('names the line and column that cannot be read', () => {
     const row = formatTrials([trialWith()]).replace(',recovered,', ',escaped,');
-    const read = (): unknown => parseTrials(RECORDS_HEADER + formatTrials([trialWith()]) + row);
+    const read = (): unknown => parseTrials(recordsHeader() + formatTrials([trialWith()]) + row);
     expect(read).toThrow(LabError);
     expect(read).toThrow(/Line 3, column outcome/);
   });
@@ -186,11 +186,11 @@ describe('trials.csv', () => {
   ];
   it.each(REQUIRED)('refuses a row whose %s is blank, at any position in the file', (column) => {
     const row = formatTrials([trialWith()]);
-    const at = fieldsOf(RECORDS_HEADER).indexOf(column);
+    const at = fieldsOf(recordsHeader()).indexOf(column);
     const blank = `${fieldsOf(row).with(at, ' ').join(',')}\r\n`;
     const where = (line: number): RegExp => new RegExp(`^Line ${line}, column ${column}: `);
-    expect(() => parseTrials(RECORDS_HEADER + blank)).toThrow(where(2));
-    expect(() => parseTrials(RECORDS_HEADER + row + blank)).toThrow(where(3));
+    expect(() => parseTrials(recordsHeader() + blank)).toThrow(where(2));
+    expect(() => parseTrials(recordsHeader() + row + blank)).toThrow(where(3));
   });
 
   it('refuses a file that is not CSV', () => {

@@ -2,7 +2,7 @@
 import { appendFile, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { recordsHeader } from '../../../src/lab/runs/trialsCsv';
 import { digestOfRun } from '../../../src/lab/runs/digestFile';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { seededRandom } from '../../../src/node/random';
@@ -31,7 +31,7 @@ function trials(n: number): TrialRecord[] {
 
 const LONG = trials(10_000);
 const LONG_ROWS = formatTrials(LONG);
-const write = (rows: string): Promise<void> => writeFile(join(folder, 'trials.csv'), RECORDS_HEADER + rows);
+const write = (rows: string): Promise<void> => writeFile(join(folder, 'trials.csv'), recordsHeader() + rows);
 
 function digestOf(rows: readonly TrialRecord[]): ReturnType<SummaryBuilder['digest']> {
   const builder = new SummaryBuilder();
@@ -76,7 +76,7 @@ describe('the digest of a run', () => {
 
   it('names the line of the CSV that cannot be read', async () => {
     const rows = formatTrials(trials(30)).replace(/^(?:.*\r\n){12}/, (lines) => `${lines}x,y\r\n`);
-    await writeFile(join(folder, 'trials.csv'), RECORDS_HEADER + rows);
+    await writeFile(join(folder, 'trials.csv'), recordsHeader() + rows);
     await expect(digestOfRun(folder)).rejects.toThrow(/Line 14 has 2 fields, but the header has \d+\./);
   });
 });

@@ -9,7 +9,7 @@ import { COMPACT_HEADER } from '../../../src/lab/runs/compactCsv';
 import { importFile, importRun } from '../../../src/lab/runs/importRun';
 import { loadRun, loadTrials, runInfo } from '../../../src/lab/runs/library';
 import { TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
-import { RECORDS_HEADER, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { recordsHeader, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
 import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../../src/shared/experiment/experimentKinds';
@@ -28,7 +28,7 @@ beforeEach(() => {
   runsFolder = folderForTest();
 });
 
-const csvOf = (trials: readonly TrialRecord[]): string => RECORDS_HEADER + formatTrials(trials);
+const csvOf = (trials: readonly TrialRecord[]): string => recordsHeader() + formatTrials(trials);
 const bring = (csv: string): Promise<string> => importOne(runsFolder, { fileName: 'x.csv', text: csv }, BY);
 
 /** A simulated run on disk, as a person exports it. */
@@ -185,7 +185,7 @@ describe('a trials CSV that was re-saved', () => {
 it.each<[string, (csv: string) => string]>([
   ['CR alone', (csv) => csv.replaceAll('\r\n', '\r')],
   ['blank lines', (csv) => `\n${csv.replaceAll('\r\n', '\n \t\n')}   `],
-  ['a header in capitals', (csv) => csv.replace(RECORDS_HEADER, RECORDS_HEADER.toUpperCase())],
+  ['a header in capitals', (csv) => csv.replace(recordsHeader(), recordsHeader().toUpperCase())],
 ])('a trials CSV with %s is imported with the same trials', async (_what, saved) => {
   // Longer than one piece of the file.
   const trials = Array.from({ length: 600 }, (_, trial) => trialWith({ trial }));
@@ -224,16 +224,16 @@ describe('nothing is left of an import', () => {
     ],
     ['a row without its run', csvOf([trialWith(), trialWith({ runId: '' })]), /^Line 3, column run_id/],
     ['an empty file', '', /is empty/],
-    ['a file without trials', RECORDS_HEADER, /no trials/],
+    ['a file without trials', recordsHeader(), /no trials/],
     [
       'a trial that is there twice',
-      RECORDS_HEADER + good + good,
+      recordsHeader() + good + good,
       /Line 3, column trial: trial 0 already appears above/,
     ],
     ['a run with two seeds', csvOf([trialWith(), trialWith({ trial: 1, seed: 2 })]), /Line 3, column seed/],
     [
       'an unknown word',
-      RECORDS_HEADER + good.replace(',kill,', ',reboot,'),
+      recordsHeader() + good.replace(',kill,', ',reboot,'),
       /^Line 2, column crash_mode: expected kill.* or \w+, but the cell has "reboot"\.$/,
     ],
     [
@@ -243,7 +243,7 @@ describe('nothing is left of an import', () => {
         .replaceAll('\r\n', '\r'),
       /^Line 3, column downtime_ms: expected a number, but the cell has "soon"\.$/,
     ],
-    ['a row that is cut off', RECORDS_HEADER + good + good.slice(0, 40), /Line 3 has \d+ fields/],
+    ['a row that is cut off', recordsHeader() + good + good.slice(0, 40), /Line 3 has \d+ fields/],
   ])('of %s', async (_what, csv, words) => {
     await expect(bring(csv)).rejects.toThrow(words);
     expect(await readdir(runsFolder)).toEqual([]);

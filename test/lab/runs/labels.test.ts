@@ -2,7 +2,7 @@ import { cp, mkdir, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
-import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { recordsHeader } from '../../../src/lab/runs/trialsCsv';
 import { listRuns, loadTrials, relabelRun, runInfo } from '../../../src/lab/runs/library';
 import { deleteRun, restoreRun } from '../../../src/lab/runs/trash';
 import { differenceBlocks } from '../../../src/shared/blocks/comparisonBlocks';
@@ -24,7 +24,7 @@ beforeEach(() => {
   runsFolder = folderForTest();
 });
 
-const csvOf = (trials: readonly TrialRecord[]): string => RECORDS_HEADER + formatTrials(trials);
+const csvOf = (trials: readonly TrialRecord[]): string => recordsHeader() + formatTrials(trials);
 const rows = (n: number, given: Partial<TrialRecord> = {}): TrialRecord[] =>
   Array.from({ length: n }, (_, trial) =>
     trialWith({ trial, ...given, downtimeMs: (given.downtimeMs ?? 200) + trial }),
@@ -152,7 +152,7 @@ describe('an imported trials CSV', () => {
 
   it.each([
     ['a file that is none', 'a,b\n1,2\n', /Line 1: there is no column run_id, trial, seed and \d+ more/],
-    ['no trials', RECORDS_HEADER, /no trials/],
+    ['no trials', recordsHeader(), /no trials/],
     ['a torn last row', csvOf(rows(3)).slice(0, -60), /Line 4 has \d+ fields/],
     ['a word for a number', csvOf(rows(3)).replace(',201,', ',soon,'), /Line 3, column downtime_ms/],
     ['a trial twice', csvOf([...rows(2), ...rows(1)]), /Line 4, column trial: trial 0 already appears above/],

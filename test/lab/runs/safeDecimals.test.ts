@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CsvBuffer } from '../../../src/lab/runs/csvBuffer';
-import { parseTrials, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { parseTrials, recordsHeader } from '../../../src/lab/runs/trialsCsv';
 import { csvRows, withSafeDecimals } from '../../../src/shared/basics/csv';
 import { trialWith } from '../trial/trials';
 import { formatTrials } from './recordsCsv';
@@ -45,5 +45,5 @@ it('both writers give a number the same form, which has its value and never thre
 it('a latency that looks like a number is read without the zero', () => {
   const trials = [trialWith({ latency: '1.125', loss: 0.005 })];
   expect(formatTrials(trials)).toContain(',1.1250,0.0050,');
-  expect(parseTrials(RECORDS_HEADER + formatTrials(trials))).toEqual(trials);
+  expect(parseTrials(recordsHeader() + formatTrials(trials))).toEqual(trials);
 });

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { recordsHeader } from '../../../src/lab/runs/trialsCsv';
 import { folderForTest } from '../../folders';
 import { trialWith } from '../../lab/trial/trials';
 import { raftLab } from './raftLab';
@@ -15,7 +15,7 @@ it('compare names the run that each sentence is about, even if runs share a name
     const trials = Array.from({ length: 40 }, (_, trial) =>
       trialWith({ trial, downtimeMs: downtimeMs + trial }),
     );
-    const text = RECORDS_HEADER + formatTrials(trials);
+    const text = recordsHeader() + formatTrials(trials);
     runIds.push(await importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' }));
   }
   const names = [runIds[0]!, runIds[1]!, join(folder, runIds[2]!)];
@@ -53,7 +53,7 @@ it.each([
       const trials = Array.from({ length: 600 }, (_, trial) =>
         trialWith({ trial, downtimeMs: 200 + trial + (trial >= 582 ? addedMs : 0) }),
       );
-      const file = { fileName: 'trials.csv', text: RECORDS_HEADER + formatTrials(trials) };
+      const file = { fileName: 'trials.csv', text: recordsHeader() + formatTrials(trials) };
       runs.push(join(folder, await importOne(folder, file, { version: '0.1.0' })));
     }
     const { out } = await raftLab('compare', ...runs);
@@ -78,7 +78,7 @@ it.each([
   const folder = folderForTest();
   const imported = (runId: string) => {
     const text =
-      RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ runId, trial })));
+      recordsHeader() + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ runId, trial })));
     return importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
   };
   const ids = [await imported('one'), await imported('another')];
@@ -97,7 +97,7 @@ it.each([
 
 it('the report of a comparison gives no total that would count a copy twice', async () => {
   const folder = folderForTest();
-  const text = RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
+  const text = recordsHeader() + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
   const imported = async () =>
     join(folder, await importOne(folder, { fileName: 'a.csv', text }, { version: '0.1.0' }));
   const page = join(folder, 'page.html');

@@ -4,7 +4,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { recordsHeader } from '../../../src/lab/runs/trialsCsv';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 import { LabError } from '../../../src/shared/basics/errors';
@@ -169,7 +169,7 @@ describe('odd input', () => {
     });
 
     it('is accepted, or refused with its line and nothing written', async () => {
-      const text = RECORDS_HEADER + formatTrials([0, 1, 2].map((trial) => trialRecord(trial)));
+      const text = recordsHeader() + formatTrials([0, 1, 2].map((trial) => trialRecord(trial)));
       const change = fc.tuple(fc.nat(), fc.nat(6), odd);
       await fc.assert(
         fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {

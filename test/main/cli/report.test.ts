@@ -3,7 +3,7 @@ import { cp, link, readdir, readFile, rm, symlink, writeFile, rename } from 'nod
 import { basename, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { recordsHeader } from '../../../src/lab/runs/trialsCsv';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { formatTrials } from '../../lab/runs/recordsCsv';
@@ -251,7 +251,7 @@ describe('raft-lab report --csv ranges', () => {
     const crash = await run('crash', 0, {}, 1);
     const copy = join(folder, 'copies', basename(crash));
     await cp(crash, copy, { recursive: true });
-    const text = RECORDS_HEADER + formatTrials([trialWith({})]);
+    const text = recordsHeader() + formatTrials([trialWith({})]);
     const imported = join(folder, await importOne(folder, { fileName: 'a.csv', text }, { version: '1.2.3' }));
     const refused: [string[], RegExp][] = [
       [[await run('empty', 0, {}, 0)], /empty cannot be in a table of ranges: it has no trials/],

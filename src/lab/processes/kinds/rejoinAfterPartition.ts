@@ -1,15 +1,10 @@
-import { seededRandom } from '../../../node/random';
-import type { NodeId } from '../../../shared/basics/ids';
-import { derivedSeed } from '../../basics/seeds';
 import { LEAD_MS } from '../../cluster/network';
 import { isolate, rejoin } from '../../faults/linkActions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import { rejoinColumns } from '../../trial/rejoinMetrics';
+import { drawFollower } from '../drawFollower';
 import type { TrialAttempt } from '../trialAttempt';
 import { linksChangeAtMs, untilReturned } from './untilReturned';
-
-/** Stream id for deriving, from the run's seed, which follower each trial isolates. */
-const ISOLATED = 3;
 
 /** Runs a trial that isolates a follower for `outageMs`, during which it may campaign, and then reconnects it. */
 export async function rejoinAfterPartition(attempt: TrialAttempt): Promise<FinishedTrial> {
@@ -32,10 +27,4 @@ export async function rejoinAfterPartition(attempt: TrialAttempt): Promise<Finis
   return await untilReturned(attempt, { scheduledMs, returnedMs, what: 'return' }, () =>
     rejoinColumns(attempt.facts, { isolated, leader, term, backMs: returnedMs }),
   );
-}
-
-function drawFollower({ nodes, leadership, experiment, trial }: TrialAttempt): NodeId {
-  const followers = nodes.filter((node) => node !== leadership.leader);
-  const random = seededRandom(derivedSeed(experiment.seed, ISOLATED), trial);
-  return followers[Math.floor(random() * followers.length)] ?? leadership.leader;
 }

@@ -57,6 +57,7 @@ export const measure = command({
     'measure --nodes 5 --election-timeout 150-300 --latency 15 --trials 200',
     'measure --engine simulation --latency 15 --trials 100000',
     'measure --engine simulation --kind steady --loss 5% --observe 60000',
+    'measure --failure leader-deaf --check-quorum',
   ],
   run(flags, _, context) {
     const experiment = experimentOf({ ...flags, trials: flags.trials ?? defaultTrialsFor(flags.target) });

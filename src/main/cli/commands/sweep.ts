@@ -45,7 +45,7 @@ import { remarksOnSweep } from '../../../shared/blocks/machineRemarks';
 import { SETTING_IDS } from '../../../shared/settings/settings';
 import { remarksOnSettings } from '../../../shared/sweep/settingRemarks';
 import { typedName } from '../../../terminal/commandLine/words';
-import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
+import { progressInWords, sweepAsFailures, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, note, print } from '../../../terminal/io/output';
 import { ProgressDisplay } from '../../../terminal/io/progress';
@@ -71,6 +71,7 @@ export const sweep = command({
   examples: [
     'sweep --fast --latency 15 --vary election-timeout=150-300,150-450,150-600 --precision 1%',
     'sweep --engine simulation --vary election-timeout=150-155,150-200,150-300 --vary latency=1..21/5',
+    'sweep --engine simulation --vary failure=all --vary pre-vote=off,on --vary check-quorum=off,on',
     'sweep ranges.yaml --trials 200 --latency 5',
     'sweep --engine simulation --kind steady --vary loss=0%..20%/5 --vary heartbeat=20%..80%/20',
   ],
@@ -266,5 +267,7 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
 function report(log: SweepLog, asJson: boolean, onWrites: string | null): string {
   if (asJson) return sweepAsJson(log.data, log.folder);
   const { isTTY, columns } = process.stdout;
+  const failures = sweepAsFailures(log.data, isTTY ? log.folder : null, isTTY ? columns : undefined);
+  if (failures !== null) return failures;
   return isTTY ? sweepAsMap(log.data, log.folder, columns, onWrites) : sweepAsLines(log.data, onWrites);
 }

@@ -31,6 +31,8 @@ export function instantWritesRemark(experiments: readonly Experiment[]): string 
 function resultChangedIn(experiment: Experiment): string | null {
   const { engine, kind, cluster, environment, conditions, outageMs } = experiment;
   if (engine !== 'simulation' || !isNone(environment.persist) || !assumedWrite(cluster)) return null;
+  // A failure is judged by its outages, beside which a write is short.
+  if (experiment.failure !== undefined) return null;
   const linkMs = medianOf(typicalLink(cluster));
   const oneWayMs = linkMs + medianOf(environment.ownLatency) + medianOf(environment.reaction);
   switch (kind) {

@@ -11,6 +11,7 @@ import { placesInWords } from '../../../shared/delays/placesText';
 import { durabilityOf } from '../../../shared/experiment/chargedWrites';
 import { crashOf, type Experiment } from '../../../shared/experiment/experiment';
 import { trialsInWords } from '../../../shared/experiment/experimentKinds';
+import { mayEndEarly } from '../../../shared/experiment/failureTrials';
 import { stretchOf } from '../../../shared/experiment/stretching';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import type { RunAgreement } from '../../../shared/predict/agreement';
@@ -54,6 +55,12 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
     ...(summary.rejoin && { rejoin: summary.rejoin }),
     ...(summary.oldLeader && { oldLeader: summary.oldLeader }),
     ...(summary.clients && { clients: summary.clients }),
+    ...(experiment?.failure && { failure: experiment.failure }),
+    ...(summary.availability && {
+      availability: summary.availability.outcome,
+      availabilityTrials: summary.availability.trials,
+      shareWithoutCommits: summary.availability.shareWithoutCommits,
+    }),
     ...(summary.calculatedSpuriousPerDay !== undefined && {
       calculatedSpuriousPerDay: summary.calculatedSpuriousPerDay,
     }),
@@ -128,8 +135,9 @@ export function settingsLine(
   summary: RunSummary | null,
   unknownSettings: readonly string[] = [],
 ): string {
-  const { engine, system, cluster, kind, outageMs, observeMs, seed } = experiment;
+  const { engine, system, cluster, kind, failure, outageMs, observeMs, seed } = experiment;
   return [
+    ...(failure === undefined ? [] : [failure]),
     ...(system === undefined ? [] : [SYSTEMS[system].name]),
     ...(engine === 'simulation' ? ['simulated'] : []),
     ...clusterInWords(cluster, assumptionsInWords(experiment, unknownSettings, summary), {
@@ -137,7 +145,9 @@ export function settingsLine(
     }),
     ...(kind === 'leader-crash' ? [experiment.fast === true ? 'fast mode' : experiment.crash] : []),
     ...(outageMs === null ? [] : [`for ${outageMs} ms`]),
-    ...(observeMs === null ? [] : [`${observeMs} ms each`]),
+    ...(observeMs === null
+      ? []
+      : [`${failure && mayEndEarly(experiment) ? 'up to ' : ''}${observeMs} ms each`]),
     `seed ${seed}`,
   ].join(' · ');
 }

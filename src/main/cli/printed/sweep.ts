@@ -2,11 +2,12 @@ import { badDaysOf } from '../../../lab/sweep/badDays';
 import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import { capitalised, duration, plural, trialRate } from '../../../shared/basics/format';
 import { lead, text } from '../../../shared/blocks/blocks';
+import { failureTables } from '../../../shared/blocks/failureBlocks';
 import {
   cellsTable,
   countsElections,
   electionCount,
-  failureBlocks,
+  failedCellBlocks,
   gridTables,
   kneeSections,
   recommendedSection,
@@ -19,6 +20,9 @@ import { sharesInWords } from '../../../shared/results/whoWins';
 import { flagOf } from '../../../shared/settings/settings';
 import { baseFacts, sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { cappedInCell, cappedInSweep } from '../../../shared/sweep/cappedCells';
+import { UNFINISHED } from '../../../shared/sweep/answer';
+import { failureAnswer } from '../../../shared/sweep/failureAnswer';
+import { failureTable } from '../../../shared/sweep/failureTable';
 import { cellLossesInWords } from '../../../shared/sweep/fileLoss';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
@@ -76,6 +80,7 @@ export function sweepAsJson(data: SweepData, folder: string): string {
     isStable: true,
     badDay: badDays.get(one.cell) ?? null,
   }));
+  const table = failureTable(sweep);
   const whole = {
     sweepId,
     complete,
@@ -84,6 +89,7 @@ export function sweepAsJson(data: SweepData, folder: string): string {
     axes: sweep.axes,
     cells: cellsAsJson,
     recommended,
+    ...(table && { answer: failureAnswer(table, cells)?.headline ?? null }),
   };
   return JSON.stringify(machines === undefined ? whole : { ...whole, machines }, null, 2);
 }
@@ -148,6 +154,22 @@ function lineOf(sweep: Sweep, cell: SweepCell, loss?: string): string {
   ].join('  ');
 }
 
+/** Formats a sweep with named failures as its answer and its table, or returns null for any other sweep. */
+export function sweepAsFailures(data: SweepData, folder: string | null, columns?: number): string | null {
+  const { sweep, cells, trialsDone, complete, machines = [] } = data;
+  const table = failureTable(sweep);
+  if (table === null) return null;
+  const answer = failureAnswer(table, cells);
+  const blocks = [
+    answer && [lead(answer.headline), text([complete ? null : UNFINISHED, answer.why])],
+    failureTables(table, cells),
+    failedCellBlocks(data),
+    text(`${plural(cells.length, 'cell')} · ${plural(trialsDone, 'trial')} · ${baseLine(sweep)}`, 'soft'),
+    text([...machinesInWords(machines), folder && `Saved to ${folder}`]),
+  ];
+  return blocksAsText(blocks, columns);
+}
+
 export function sweepAsMap(
   data: SweepData,
   folder: string,
@@ -167,7 +189,7 @@ export function sweepAsMap(
     recommendedSection(data, badDaysOf(data)),
     kneeSections(data),
     winnersSection(data),
-    failureBlocks(data),
+    failedCellBlocks(data),
     text([onWrites, ...machinesInWords(machines), `Saved to ${folder}`]),
   ];
   return blocksAsText(blocks, columns);

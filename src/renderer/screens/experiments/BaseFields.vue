@@ -111,6 +111,9 @@ function editLinks(change: Partial<LinkedServers>): void {
       v-if="!hidden.has('load')"
       :model-value="cluster.clientLoadPerSecond"
       v-bind="settingNumberField('load')"
+      :optional="base.failure === undefined ? undefined : 'auto'"
+      :empty="base.failure !== undefined && cluster.clientLoadPerSecond === 0"
+      @enter="$event === null && emit('cluster', openLoad(0))"
       @update:model-value="emit('cluster', openLoad($event))"
     />
     <LoadFields v-if="!simulated" :load="cluster" :without="hidden" @change="emit('cluster', $event)" />

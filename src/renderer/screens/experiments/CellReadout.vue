@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { facts, section, text } from '../../../shared/blocks/blocks';
 import { readingCell } from '../../../shared/blocks/cells';
+import { availabilityCell } from '../../../shared/blocks/failureBlocks';
 import { winnersOfCell } from '../../../shared/blocks/sweepBlocks';
 import { caveatBlocks } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
@@ -49,6 +50,7 @@ const blocks = computed(() => {
       problem === null ? text('The first trial has not finished yet.', 'soft') : text(problem, 'bad'),
     ];
   const rowOf = (metric: Metric) => [metric.name, readingCell(metric, metric.read(summary))] as const;
+  const availability = availabilityCell(summary);
   const why = leftOut.value.find((one) => one.cell === cell)?.why;
   return [
     where,
@@ -56,7 +58,8 @@ const blocks = computed(() => {
       why === undefined ? null : `This range is left out of the recommendation, because it ${why}.`,
       'warn',
     ),
-    facts([rowOf(shown)], true),
+    facts([availability && ['availability', availability]]),
+    facts([rowOf(shown)], availability === null),
     facts([
       ...metrics.filter(({ id }) => id !== shown.id).map(rowOf),
       ...winRows(winnersOfCell(view.sweep, { cell, summary })),

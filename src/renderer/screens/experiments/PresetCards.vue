@@ -1,17 +1,20 @@
 <script setup lang="ts">
 import { BookOpenCheck, PencilLine, Play } from '@lucide/vue';
-import { gridSize } from '../../../shared/sweep/grid';
-import { sweepSchema } from '../../../shared/sweep/sweep';
+import { computed } from 'vue';
+import { gridSize, hasFailures } from '../../../shared/sweep/grid';
+import { sweepSchema, type Sweep } from '../../../shared/sweep/sweep';
+import { SYSTEMS } from '../../../shared/systems';
 import { plural } from '../../basics/format';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
-import { draftOf, readDraft } from '../../state/experiments/draft';
+import { draftOf, readDraft, type DraftReading } from '../../state/experiments/draft';
 import { SWEEP_PRESETS, sweepFor, type SweepPreset } from '../../state/experiments/sweepPresets';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useToastStore } from '../../state/view/toastStore';
 import { useViewStore } from '../../state/view/viewStore';
+import { estimateInWords, trialsLeft } from './estimate';
 
 /** This component shows a card per preset sweep, titled with the question it answers. A click runs the sweep. */
 const sweeps = useSweepStore();
@@ -20,18 +23,38 @@ const form = useDraftStore();
 const tuning = useTuningStore();
 const toasts = useToastStore();
 
-const presets = SWEEP_PRESETS.map((preset) => {
-  const sweep = sweepSchema.parse(preset.sweep);
-  const cells = gridSize(sweep.axes);
-  const trials = 'trials' in sweep.stop ? cells * sweep.stop.trials : null;
-  const grid = sweep.axes.map(({ values }) => values.length).join(' × ');
-  const size =
-    trials === null ? plural(cells, 'cell') : `${plural(cells, 'cell')}, ${plural(trials, 'trial')}`;
-  return { ...preset, size, grid: sweep.axes.length > 1 ? `${grid} = ` : '' };
-});
+const CRASHES_TIP =
+  'Simulates the built-in nodes as they are set on Live, with their disk, one range for all and the network of this question, but no clients, faults or stated stalls. Takes a few seconds.';
+
+const sweepOnLive = (preset: SweepPreset): DraftReading =>
+  readDraft(draftOf(sweepFor(preset, tuning.wanted)));
+
+function sizeOf({ axes, stop }: Sweep): { size: string; grid: string } {
+  const cells = gridSize(axes);
+  const trials = 'trials' in stop ? [plural(cells * stop.trials, 'trial')] : [];
+  const grid = axes.length > 1 ? `${axes.map(({ values }) => values.length).join(' × ')} = ` : '';
+  return { size: [plural(cells, 'cell'), ...trials].join(', '), grid };
+}
+
+function failuresTip(sweep: Sweep): string {
+  const { system } = sweep.base;
+  if (system === undefined)
+    return 'Simulates the whole cluster on Live, without its faults and with a client that writes steadily. To use real nodes or etcd, edit the question.';
+  return `Measures ${SYSTEMS[system].name} as it is set on Live, without its faults. Takes ${estimateInWords(sweep, trialsLeft({ sweep, trialsDone: 0 }), null)}.`;
+}
+
+const cards = SWEEP_PRESETS.map((preset) => ({ ...preset, usual: sweepSchema.parse(preset.sweep) }));
+/** Only the size of a question about failures depends on the cluster. */
+const presets = computed(() =>
+  cards.map(({ usual, ...preset }) => {
+    if (!hasFailures(usual)) return { ...preset, ...sizeOf(usual), tip: CRASHES_TIP };
+    const sweep = sweepOnLive(preset).sweep ?? usual;
+    return { ...preset, ...sizeOf(sweep), tip: failuresTip(sweep) };
+  }),
+);
 
 function start(preset: SweepPreset): void {
-  const { sweep, problem } = readDraft(draftOf(sweepFor(preset, tuning.wanted)));
+  const { sweep, problem } = sweepOnLive(preset);
   if (sweep !== null) void sweeps.start(sweep, preset.metric);
   else toasts.problem(`This question does not suit the cluster on Live. ${problem ?? ''}`);
 }
@@ -40,13 +63,7 @@ function start(preset: SweepPreset): void {
 <template>
   <section class="presets" aria-label="Questions">
     <article v-for="preset in presets" :key="preset.id" class="card preset">
-      <UiTip
-        :text="
-          sweeps.blocked ??
-          sweeps.waitsFor ??
-          'Simulates the built-in nodes as they are set on Live, with their disk, one range for all and the network of this question, but no clients, faults or stated stalls. Takes a few seconds.'
-        "
-      >
+      <UiTip :text="sweeps.blocked ?? sweeps.waitsFor ?? preset.tip">
         <button type="button" class="run" :aria-disabled="sweeps.blocked !== null" @click="start(preset)">
           <strong>{{ preset.question }}</strong>
           <span class="about small soft">{{ preset.about }}</span>

@@ -26,7 +26,7 @@ import SweepProgressBar from './SweepProgressBar.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-const props = defineProps<{ view: SweepView; chart: Chart<Figure> }>();
+const props = defineProps<{ view: SweepView; chart: Chart<Figure> | null }>();
 
 const sweeps = useSweepStore();
 const form = useDraftStore();
@@ -115,11 +115,13 @@ function change(): void {
           Save <ChevronDown :size="13" aria-hidden="true" />
         </button>
       </template>
-      <MenuItem :icon="FileSpreadsheet" @select="saveChart(chart, chart.title, 'csv')"
-        >Chart data, CSV</MenuItem
-      >
-      <MenuItem :icon="ImageDown" @select="saveChart(chart, chart.title, 'png')">Image, PNG</MenuItem>
-      <MenuItem :icon="ImageDown" @select="saveChart(chart, chart.title, 'svg')">Image, SVG</MenuItem>
+      <template v-if="chart !== null">
+        <MenuItem :icon="FileSpreadsheet" @select="saveChart(chart, chart.title, 'csv')"
+          >Chart data, CSV</MenuItem
+        >
+        <MenuItem :icon="ImageDown" @select="saveChart(chart, chart.title, 'png')">Image, PNG</MenuItem>
+        <MenuItem :icon="ImageDown" @select="saveChart(chart, chart.title, 'svg')">Image, SVG</MenuItem>
+      </template>
       <MenuItem :icon="FileCode" @select="fileOpen = true">Sweep file…</MenuItem>
     </UiMenu>
     <SweepLabelsDialog v-if="info !== null" v-model:open="labelsOpen" :info="info" />

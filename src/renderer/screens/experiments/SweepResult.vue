@@ -3,9 +3,11 @@ import { computed, ref } from 'vue';
 import { sweepAnswer } from '../../../shared/sweep/answer';
 import { arrange } from '../../../shared/sweep/arrangement';
 import { cappedInSweep } from '../../../shared/sweep/cappedCells';
+import { failureTable } from '../../../shared/sweep/failureTable';
 import { gridSize } from '../../../shared/sweep/grid';
 import { sweepFigure } from '../../../shared/figures/sweepFigure';
 import CellReadout from './CellReadout.vue';
+import FailureTable from './FailureTable.vue';
 import { kneeLook } from '../../../shared/sweep/kneeLook';
 import MapControls from './MapControls.vue';
 import { metricOf } from '../../../shared/results/metrics';
@@ -18,7 +20,7 @@ import MapView from '../../widgets/charts/MapView.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** A sweep's result so far: one metric of all cells as lines or a map, and all metrics of one cell beside it. */
+/** A sweep's result so far: its failures as a table, or one metric as lines or a map, and all metrics of one cell beside it. */
 const props = defineProps<{ view: SweepView }>();
 
 const sweeps = useSweepStore();
@@ -42,6 +44,7 @@ const metric = computed(
 const knee = computed(() =>
   kneeLook(props.view.sweep, props.view.cells, arrangement.value, metric.value, thresholds.value),
 );
+const failures = computed(() => failureTable(props.view.sweep));
 const chart = computed(() =>
   sweepFigure({
     name: sweeps.nameOf(props.view),
@@ -69,10 +72,10 @@ const shown = computed(() => hovered.value ?? selected.value);
 
 <template>
   <div class="whole pane-column">
-    <ResultHeader :view="view" :chart="chart" />
+    <ResultHeader :view="view" :chart="failures === null ? chart : null" />
     <SweepMachines v-if="isShared" :view="view" />
     <div class="result panes">
-      <section class="card chart flex-column" :aria-label="metric.name">
+      <section class="card chart flex-column" :aria-label="failures === null ? metric.name : 'Failures'">
         <div
           v-if="answer !== null"
           class="answer selectable"
@@ -83,32 +86,42 @@ const shown = computed(() => hovered.value ?? selected.value);
           <h2 v-if="answer.headline !== ''">{{ answer.headline }}</h2>
           <p class="soft">{{ answer.why }}</p>
         </div>
-        <MapControls
-          v-model:arrangement="arrangement"
-          v-model:thresholds="thresholds"
-          :metric="metric.id"
-          :axes="axes"
-          :metrics="metrics"
-          :shown="metric"
-          @update:metric="sweeps.metric = $event"
-        />
-        <MapView
-          v-if="'panels' in chart"
+        <FailureTable
+          v-if="failures !== null"
           v-model:selected="selected"
-          :map="chart"
+          :table="failures"
+          :cells="view.cells"
           @look="hovered = $event"
           @open="sweeps.showCell($event)"
         />
-        <SweepLine
-          v-else
-          v-model:selected="selected"
-          :plot="chart"
-          :marked="shown"
-          @look="hovered = $event"
-          @open="sweeps.showCell($event)"
-        />
-        <p v-if="capped !== null" class="warning-text small selectable">{{ capped }}</p>
-        <p v-if="explainsOutlines" class="soft small">{{ knee.sentence }}</p>
+        <template v-else>
+          <MapControls
+            v-model:arrangement="arrangement"
+            v-model:thresholds="thresholds"
+            :metric="metric.id"
+            :axes="axes"
+            :metrics="metrics"
+            :shown="metric"
+            @update:metric="sweeps.metric = $event"
+          />
+          <MapView
+            v-if="'panels' in chart"
+            v-model:selected="selected"
+            :map="chart"
+            @look="hovered = $event"
+            @open="sweeps.showCell($event)"
+          />
+          <SweepLine
+            v-else
+            v-model:selected="selected"
+            :plot="chart"
+            :marked="shown"
+            @look="hovered = $event"
+            @open="sweeps.showCell($event)"
+          />
+          <p v-if="capped !== null" class="warning-text small selectable">{{ capped }}</p>
+          <p v-if="explainsOutlines" class="soft small">{{ knee.sentence }}</p>
+        </template>
       </section>
       <CellReadout
         :axes="axes"

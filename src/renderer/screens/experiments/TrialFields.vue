@@ -20,7 +20,7 @@ const faults = computed(() => {
   const { slowDisks, links, down, timeline } = props.base.conditions;
   return nonDefaultConditions({ slowDisks, links, down, timeline }, props.base.cluster.nodes);
 });
-const TRIAL: readonly SettingId[] = ['crash', 'outage', 'observe', 'trialCap'];
+const TRIAL: readonly SettingId[] = ['failure', 'crash', 'outage', 'observe', 'trialCap'];
 const CONDITIONS: readonly SettingId[] = [
   'synchronisedHeartbeat',
   'crashOffset',

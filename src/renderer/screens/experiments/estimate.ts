@@ -1,5 +1,6 @@
 import { duration } from '../../basics/format';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
+import { withFailureDefaults } from '../../../shared/experiment/failureTrials';
 import { gridSize } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import type { SweepView } from '../../state/experiments/sweepView';
@@ -10,13 +11,17 @@ import type { SweepView } from '../../state/experiments/sweepView';
  */
 const TYPICAL_TRIAL_MS = { processes: 900, fast: 12, simulation: 0.06 } as const;
 
+/** The share of its observation time that the average trial of a failure takes. */
+const OBSERVED_IN_FAILURE = 0.4;
+
 /**
  * Estimates the duration of `trials` trials, ms, or returns null if unknown. Uses the rate of the `last` sweep, scaled
  * by messages per election, if that sweep had the same engine and mode; otherwise a typical rate.
  */
 export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null): number | null {
-  const { engine, fast = false, outageMs, observeMs, cluster } = sweep.base;
-  const lastingMs = (outageMs ?? 0) + (observeMs ?? 0);
+  const { engine, fast = false, outageMs, observeMs, cluster } = withFailureDefaults(sweep.base);
+  const observed = sweep.base.failure === undefined ? 1 : OBSERVED_IN_FAILURE;
+  const lastingMs = (outageMs ?? 0) + observed * (observeMs ?? 0);
   const perTrial =
     last?.trialsPerSecond != null &&
     last.trialsPerSecond > 0 &&

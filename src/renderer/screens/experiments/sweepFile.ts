@@ -1,7 +1,7 @@
 import { distributionSchema, formatDistribution } from '../../../shared/delays/distribution';
 import { formatPlaces } from '../../../shared/delays/placesText';
 import { IDEAL, type Environment } from '../../../shared/experiment/environment';
-import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
+import { baseExperimentSchema, type Experiment } from '../../../shared/experiment/experiment';
 import { slug } from '../../../shared/basics/slug';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import { same } from '../../../shared/basics/same';
@@ -12,7 +12,7 @@ const LONGEST_NAME = 80;
 export async function sweepFile(sweep: SweepInput): Promise<string> {
   // Load `yaml` lazily, because it is not needed at startup.
   const { stringify } = await import('yaml');
-  const base = experimentSchema.parse(sweep.base);
+  const base = baseExperimentSchema.parse(sweep.base);
   return stringify({ ...sweep, base: { ...readable(base), seed: sweep.base.seed } }, { lineWidth: 0 });
 }
 
@@ -23,7 +23,7 @@ export function fileNameOf({ name = 'sweep' }: SweepInput): string {
 
 /** Returns the base experiment's non-default settings, plus the engine and all cluster settings for easy reference. */
 function readable(base: Experiment): object {
-  const usual: Readonly<Partial<Record<string, unknown>>> = experimentSchema.parse({
+  const usual: Readonly<Partial<Record<string, unknown>>> = baseExperimentSchema.parse({
     kind: base.kind,
     engine: base.engine,
   });

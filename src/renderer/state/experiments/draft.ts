@@ -1,7 +1,11 @@
 import { LabError } from '../../../shared/basics/errors';
 import { asSentence } from '../../../shared/basics/format';
 import { whyNotFast } from '../../../shared/experiment/contradictions';
-import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
+import {
+  baseExperimentSchema,
+  experimentSchema,
+  type Experiment,
+} from '../../../shared/experiment/experiment';
 import { statementOf, withJudged } from '../../../shared/experiment/liveSettings';
 import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
@@ -9,8 +13,11 @@ import type { ExperimentFrame } from '../../../shared/settings/setting';
 import type { PrecisionOf } from '../../../shared/experiment/precision';
 import { same } from '../../../shared/basics/same';
 import { defaultHeartbeatMs, withDefaultHeartbeat } from '../../../shared/experiment/liveSettings';
+import { FAILURE_TRIALS } from '../../../shared/experiment/failureTrials';
+import { failureOfBase, withAllExpanded } from '../../../shared/sweep/axis';
+import { withPossibleFailures } from '../../../shared/sweep/failureAxis';
 import { heartbeatShare } from '../../../shared/sweep/baseFacts';
-import { kindsOf } from '../../../shared/sweep/grid';
+import { gridSize, kindsOf } from '../../../shared/sweep/grid';
 import { SETTINGS, SETTING_IDS, type SettingId } from '../../../shared/settings/settings';
 import {
   heartbeatRuleOf,
@@ -22,7 +29,7 @@ import {
   type SweepStop,
 } from '../../../shared/sweep/sweep';
 import { expandValues } from '../../../shared/sweep/values';
-import { closedLoad, hasClients, openLoad } from '../../../shared/cluster/load';
+import { closedLoad, hasClients, loadOf, NO_LOAD, openLoad } from '../../../shared/cluster/load';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../../shared/systems/measured';
 import { exampleFor, supportedKinds, supports } from './systemSupport';
@@ -83,7 +90,7 @@ const DEFAULT_STOP: StopDraft = {
 
 /** Converts a sweep definition to form values, filling in defaults for omitted fields. */
 export function draftOf(input: SweepInput): SweepDraft {
-  const base = experimentSchema.parse(input.base);
+  const base = baseExperimentSchema.parse(input.base);
   const stop = input.stop ?? { trials: DEFAULT_STOP.trials };
   return {
     name: input.name ?? 'sweep',
@@ -127,7 +134,9 @@ export type AxisReading =
 /** Parses an axis's text into canonical values, or returns an error message. */
 export function readAxis({ parameter, text }: AxisDraft): AxisReading {
   try {
-    const values = expandValues(text).map((value) => SETTINGS[parameter].canonical(value));
+    const values = withAllExpanded(parameter, expandValues(text)).map((value) =>
+      SETTINGS[parameter].canonical(value),
+    );
     const twice = values.find((value, i) => values.indexOf(value) !== i);
     return twice === undefined
       ? { values, problem: null }
@@ -164,8 +173,10 @@ export function readDraft(draft: SweepDraft): DraftReading {
   if (draft.name.trim() === '') return { ...known, problem: 'Enter a name for the sweep.', sweep: null };
   const parsed = sweepSchema.safeParse(inputOf(draft));
   if (parsed.success) {
-    const sweep = hasDefaultHeartbeat(draft) ? withDefaultHeartbeatOfCells(parsed.data) : parsed.data;
-    return { ...known, problem: null, sweep };
+    const possible = withPossibleFailures(parsed.data);
+    const sweep = hasDefaultHeartbeat(draft) ? withDefaultHeartbeatOfCells(possible) : possible;
+    const size = gridSize(sweep.axes);
+    return { axes, cells: size, trials: size * most, problem: null, sweep };
   }
   const [issue] = parsed.error.issues;
   return { ...known, problem: asSentence(issue?.message ?? 'This cannot be swept'), sweep: null };
@@ -235,7 +246,7 @@ function stopOf({ rule, trials, of, halfWidth, halfWidthMs, minTrials, maxTrials
 
 /** Adds an axis for the first parameter not yet varied, with example values, unless no more axes are possible. */
 export function withAxis(draft: SweepDraft): SweepDraft {
-  const free = freeParameters(draft).find((id) => id !== 'kind');
+  const free = freeParameters(draft).find((id) => id !== 'kind' && id !== 'failure');
   if (free === undefined || draft.axes.length >= MAX_AXES) return draft;
   const key = Math.max(-1, ...draft.axes.map((axis) => axis.key)) + 1;
   return {
@@ -290,7 +301,9 @@ const DEFAULTS = experimentSchema.parse({});
 export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): SweepDraft {
   const kind = frame.kind ?? draft.base.kind;
   const engine = frame.engine ?? draft.base.engine;
-  let base = SETTINGS.kind.apply(kind, { ...draft.base, engine });
+  const { failure, ...plain } = draft.base;
+  const keepsFailure = failure !== undefined && kind === 'workload';
+  let base = SETTINGS.kind.apply(kind, { ...plain, engine, ...(keepsFailure && { failure }) });
   if (base.fast === true && whyNotFast(base) !== null) base = withFast(base, false);
   if (isWriteAssumed(base)) base = withWrite(base, null);
   for (const id of SETTING_IDS) {
@@ -301,9 +314,25 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   }
   base = withNeededClients(base);
   const free = new Set(freeParameters({ ...draft, base, axes: [] }));
-  const axes = draft.axes.filter(({ parameter }) => free.has(parameter));
+  const axes = draft.axes.filter(
+    ({ parameter }) => free.has(parameter) && (keepsFailure || parameter !== 'failure'),
+  );
   const stop: StopDraft = KIND_TRAITS[kind].elects ? draft.stop : { ...draft.stop, rule: 'trials' };
-  return { ...draft, base, axes, stop };
+  const trials = keepsFailure && engine !== draft.base.engine ? FAILURE_TRIALS[engine] : stop.trials;
+  return { ...draft, base, axes, stop: { ...stop, trials } };
+}
+
+/** Makes a form that an edit gave its first failure a workload, with a failure's own client and its few trials. */
+export function withFittingFailure(before: SweepDraft, after: SweepDraft): SweepDraft {
+  const failure = after.base.failure ?? failureOfBase(after.axes.map(({ parameter }) => ({ parameter })));
+  if (failure === undefined)
+    return { ...after, base: before.base.failure ? withNeededClients(after.base) : after.base };
+  if (before.base.failure !== undefined) return after;
+  const base = SETTINGS.failure.apply(failure, { ...after.base, observeMs: null });
+  const cluster = { ...base.cluster, ...NO_LOAD, ...(base.system && loadOf(usualSettings(base.system))) };
+  const stop = { ...after.stop, trials: FAILURE_TRIALS[base.engine] };
+  const axes = after.axes.filter(({ parameter }) => parameter !== 'kind');
+  return withFrame({ ...after, base: { ...base, cluster }, axes, stop }, {});
 }
 
 /** Whether fast mode suits every cell. It has one kind of trial and one way to crash. */
@@ -320,7 +349,7 @@ export function withFittingMode(before: SweepDraft, after: SweepDraft): SweepDra
 }
 
 export function withNeededClients(base: Experiment): Experiment {
-  if (base.kind !== 'workload' || hasClients(base.cluster)) return base;
+  if (base.kind !== 'workload' || base.failure !== undefined || hasClients(base.cluster)) return base;
   return { ...base, cluster: { ...base.cluster, clientLoadPerSecond: DEFAULT_LOAD } };
 }
 
@@ -363,7 +392,7 @@ export function withSystem(draft: SweepDraft, system: MeasuredSystem | undefined
       ? axis
       : { ...axis, text: exampleFor(system, axis.parameter) },
   );
-  const trials = system === undefined ? draft.stop.trials : Math.min(draft.stop.trials, MOST_SYSTEM_TRIALS);
+  const trials = system === undefined ? framed.stop.trials : Math.min(framed.stop.trials, MOST_SYSTEM_TRIALS);
   const changed = { ...framed, axes, stop: { ...framed.stop, trials } };
   return axes.length === 0 ? withAxis(changed) : changed;
 }

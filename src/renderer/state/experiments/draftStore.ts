@@ -20,6 +20,7 @@ import {
   editedBase,
   readDraft,
   withAxis,
+  withFittingFailure,
   withFittingMode,
   withHeartbeatOfSweep,
   withFrame,
@@ -51,7 +52,10 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   );
 
   function edit(change: Partial<SweepDraft>): void {
-    draft.value = withFittingMode(draft.value, { ...draft.value, ...change });
+    draft.value = withFittingMode(
+      draft.value,
+      withFittingFailure(draft.value, { ...draft.value, ...change }),
+    );
   }
 
   /** Replaces the form with a question or a stored sweep. On real nodes, its old seed would add no independent trials. */
@@ -113,7 +117,9 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   const departures = computed(() => {
     const { base } = withLive(draft.value, tuning.wanted);
     return [
-      ...(base.engine === 'simulation' ? loadRemarks(tuning.wanted, base.cluster) : []),
+      ...(base.engine === 'simulation' && base.failure === undefined
+        ? loadRemarks(tuning.wanted, base.cluster)
+        : []),
       ...tuning.faultRemarks,
     ];
   });

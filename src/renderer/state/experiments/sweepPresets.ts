@@ -1,9 +1,15 @@
-import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
+import { FAILURE_TRIALS } from '../../../shared/experiment/failureTrials';
+import {
+  baseExperimentSchema,
+  experimentSchema,
+  type Experiment,
+} from '../../../shared/experiment/experiment';
 import { DEFAULT_SETTINGS, type CommonSettings } from '../../../shared/cluster/settings';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { asBuiltIn, withLiveCluster } from '../../../shared/predict/liveCluster';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { MetricId } from '../../../shared/results/metrics';
+import { supports } from './systemSupport';
 
 export interface SweepPreset {
   readonly id: string;
@@ -16,11 +22,12 @@ export interface SweepPreset {
 }
 
 /**
- * Returns a question's sweep for the cluster on Live. A question keeps its own network, which it varies or states, and
- * its own timeouts if it varies whole ranges. It has no clients, which would double its time.
+ * Returns a question's sweep for the cluster on Live. A question about crashes keeps its own network, which it varies or
+ * states, and its own timeouts if it varies whole ranges. It has no clients, which would double its time.
  */
 export function sweepFor({ sweep }: SweepPreset, live: WantedCluster): SweepInput {
-  const base = experimentSchema.parse(sweep.base);
+  const base = baseExperimentSchema.parse(sweep.base);
+  if (base.failure !== undefined) return withWholeCluster(sweep, base, live);
   const { latency, places, loss, electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = base.cluster;
   const variesRanges = sweep.axes.some(({ parameter }) => parameter === 'electionTimeout');
   const cluster: WantedCluster = {
@@ -34,6 +41,18 @@ export function sweepFor({ sweep }: SweepPreset, live: WantedCluster): SweepInpu
     clients: null,
   };
   return { ...sweep, base: withLiveCluster(base, cluster) };
+}
+
+/** Gives a question about failures all of Live's cluster. Another system is measured, with the options that it has. */
+function withWholeCluster(sweep: SweepInput, base: Experiment, live: WantedCluster): SweepInput {
+  const { system } = live;
+  const engine = system === undefined ? 'simulation' : 'processes';
+  return {
+    ...sweep,
+    base: withLiveCluster({ ...base, engine }, live),
+    axes: sweep.axes.filter(({ parameter }) => parameter === 'failure' || supports(system, parameter)),
+    stop: { trials: FAILURE_TRIALS[engine] },
+  };
 }
 
 function simulated(cluster: Partial<CommonSettings>): Experiment {
@@ -58,6 +77,23 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
         { parameter: 'latency', values: '2,5,15,30' },
       ],
       stop: { trials: 5000 },
+    },
+  },
+  {
+    id: 'failures',
+    question: 'Which failures does my design survive?',
+    about:
+      'A crash, a stalled disk and six partitions of the cluster on Live, with and without PreVote and CheckQuorum.',
+    metric: 'clientP50',
+    sweep: {
+      name: 'Which failures does my design survive?',
+      base: baseExperimentSchema.parse({ engine: 'simulation', kind: 'workload', failure: 'leader-crash' }),
+      axes: [
+        { parameter: 'failure', values: 'all' },
+        { parameter: 'preVote', values: 'off,on' },
+        { parameter: 'checkQuorum', values: 'off,on' },
+      ],
+      stop: { trials: FAILURE_TRIALS.simulation },
     },
   },
   {

@@ -14,7 +14,7 @@ const takesLoad = (system: MeasuredSystem): boolean => whyNotSet('clientLoadPerS
 
 export function supports(system: MeasuredSystem | undefined, id: SettingId): boolean {
   if (system === undefined) return true;
-  if (LOAD_DETAILS.includes(id)) return takesLoad(system);
+  if (id === 'failure' || LOAD_DETAILS.includes(id)) return takesLoad(system);
   return whyNotSetAt(SETTINGS[id].path, system) === null;
 }
 
@@ -24,5 +24,6 @@ export function supportedKinds(system: MeasuredSystem | undefined): readonly Exp
 
 /** Returns the example values for a new axis of this parameter. `system` is undefined for the built-in nodes. */
 export function exampleFor(system: MeasuredSystem | undefined, id: SettingId): string {
+  if (id === 'failure') return 'all';
   return (system && SYSTEM_EXAMPLES[id]) ?? SETTINGS[id].example;
 }
