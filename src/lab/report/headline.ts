@@ -1,6 +1,7 @@
 import { capitalised, count, duration, percent } from '../../shared/basics/format';
 import { facts, lead, type Block, type Parts } from '../../shared/blocks/blocks';
 import { readingCell } from '../../shared/blocks/cells';
+import { availabilityCell } from '../../shared/blocks/failureBlocks';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
 import { predictedPercent } from '../../shared/predict/predictedRate';
 import { hasHeadlineRate, tooFewInWords } from '../../shared/results/headlineRate';
@@ -20,7 +21,8 @@ export function headline(report: RunReport): Parts<Block> {
     const detail = [value.detail, predictedInWords(metric.id, report)].filter(Boolean).join(' · ');
     return [capitalised(metric.name), { ...value, detail }] as const;
   });
-  return [facts(rows, true), lead(inASentence(report))];
+  const availability = availabilityCell(summary);
+  return [facts([availability && ['Availability', availability], ...rows], true), lead(inASentence(report))];
 }
 
 /** Formats a metric's predicted value, or returns null if it has no prediction. */

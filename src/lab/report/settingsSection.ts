@@ -9,6 +9,7 @@ import { plannedTrials } from '../../shared/results/stopRule';
 import { SYSTEMS } from '../../shared/systems';
 import { describeSettings } from '../../shared/settings/describe';
 import type { RunReport } from './runReport';
+import { FAILURES } from '../../shared/cluster/failures';
 
 export function settingsSection(report: RunReport): Block | null {
   const { experiment, unknownSettings } = report.file;
@@ -23,7 +24,7 @@ export function settingsSection(report: RunReport): Block | null {
   return section(
     'Settings',
     text([
-      `${KIND_WORDS[experiment.kind].about} ${serversInWords(report.file)}`,
+      `${(experiment.failure ? FAILURES[experiment.failure] : KIND_WORDS[experiment.kind]).about} ${serversInWords(report.file)}`,
       inexactSettingsInWords([report.file]),
     ]),
     table(

@@ -37,7 +37,7 @@ const RELEASED = [
   VERSION_COLUMN,
   SWEEP_COLUMN,
 ];
-/** The settings that Live shows. The sites are part of `latency`. */
+/** The settings that Live shows, and the failure. The sites are part of `latency`. */
 const SHOWN: readonly SettingId[] = [
   'kind',
   'persist',
@@ -47,6 +47,7 @@ const SHOWN: readonly SettingId[] = [
   'nodeTimeouts',
   ...JUDGED_IDS,
   ...TRAIT_KEYS,
+  'failure',
 ];
 const SHOWN_NAMES = ['system', 'faults', ...SHOWN.map((id) => SETTINGS[id].column?.name)];
 const APPENDED = columnsBesides(RELEASED).filter(({ name }) => SHOWN_NAMES.includes(name));

@@ -55,10 +55,11 @@ export function testedByPrediction(setup: Setup): Tested {
   return predictionBeside({ experiment: predictedExperimentOf(setup) });
 }
 
-/** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */
+/** Describes the failure, environment and conditions that a `Setup` cannot express, such as a fault schedule. */
 export function beyondSetup(experiment: Experiment): string[] {
   const conditions = { ...experiment.conditions, ...NO_FAULTS, nodeTimeouts: [] };
-  return nonDefaults({ ...experiment, conditions }, [SETTINGS.persist.path, ...JUDGED_PATHS]);
+  const others = nonDefaults({ ...experiment, conditions }, [SETTINGS.persist.path, ...JUDGED_PATHS]);
+  return experiment.failure === undefined ? others : [experiment.failure, ...others];
 }
 
 const keys = new WeakMap<Setup, string>();

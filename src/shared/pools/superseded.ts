@@ -7,6 +7,8 @@ const LOW_DELAY_MS = 6;
 
 /** The results that docs/upgrading.md asks users to repeat, by the last version that had the fault. */
 const TO_REPEAT: Readonly<Record<string, (result: Result) => boolean>> = {
+  '0.10.0': ({ experiment: { kind, conditions } }) =>
+    KIND_TRAITS[kind].observes && conditions.timeline.length > 0,
   '0.5.0': ({ experiment, summary }) => experiment.fast === true && summary.clean < 0.9 * summary.trials,
   '0.4.0': ({ experiment }) => experiment.fast === true && absorbableMs(experiment) < LOW_DELAY_MS,
   '0.3.0': ({ experiment: { engine, cluster, conditions } }) =>

@@ -13,6 +13,13 @@ import { TARGET_RANGE } from './target';
 
 export type TrialTimes = Pick<TrialRecord, 'downtimeMs' | 'clientDowntimeMs'>;
 
+/** Returns the times that thresholds test. A stuck trial has none, like a capped one, because its outage never ends. */
+export function timesOf({ downtimeMs, clientDowntimeMs, availability }: TrialRecord): TrialTimes {
+  return availability === 'stuck'
+    ? { downtimeMs: null, clientDowntimeMs: null }
+    : { downtimeMs, clientDowntimeMs };
+}
+
 /** A `--fail-if` threshold. For example, `downtime p99 > 2000` fails a run whose p99 is above 2000 ms. */
 export interface Limit {
   /** The threshold expression as the user typed it. */
@@ -70,7 +77,11 @@ export function parseLimit(text: string): Limit {
     if (name === null) return rateReading(summary.splitVoteRate, isBroken);
     const timesMs = trials.map((trial) => (ofClients ? trial.clientDowntimeMs : trial.downtimeMs));
     if (isQuantile(name)) return quantileReading(timesMs, QUANTILES[name], isBroken);
-    const value = (ofClients ? summary.clients?.downtimeMs : summary.downtimeMs)?.[name] ?? null;
+    const isEndless = name === 'min' ? timesMs.every((ms) => ms === null) : timesMs.includes(null);
+    const value =
+      isEndless && summary.availability
+        ? null
+        : ((ofClients ? summary.clients?.downtimeMs : summary.downtimeMs)?.[name] ?? null);
     if (name === 'mean') return meanReading(timesMs, value, isBroken);
     return { value, interval: null, isDecidedAfter: () => true };
   };
@@ -102,12 +113,10 @@ export function parseLimit(text: string): Limit {
         name === null ? 'the split-vote rate' : `${ofClients ? 'clients’ downtime' : 'downtime'} ${name}`;
       const undecided = value === null || interval === null ? null : containsLimit(interval, isBroken);
       const bounds = (interval && boundsInWords(interval, amountInWords)) ?? 'unbounded';
-      const unknown =
-        summary.capped > 0 ? `unknown, with ${plural(summary.capped, 'capped trial')}` : 'unknown';
       return {
         failed: value === null || isBroken(value),
         value,
-        inWords: `${subject} is ${value === null ? unknown : [bound, amountInWords(value)].join(' ').trim()}`,
+        inWords: `${subject} is ${value === null ? unknownInWords(summary) : [bound, amountInWords(value)].join(' ').trim()}`,
         undecided,
         advice:
           undecided === true
@@ -133,6 +142,12 @@ function requireExceedable(text: string, amount: string, failsAtLimit: boolean):
     throw refusal('can never fail, because no rate exceeds 100%: use a lower limit, such as 1%');
   if (bare !== null && !canFail(100 * bare))
     throw refusal(`means ${percentTick(bare)} and can never fail: for ${amount}%, write "${text}%"`);
+}
+
+function unknownInWords({ capped, availability }: RunSummary): string {
+  const stuck = availability?.trials.stuck ?? 0;
+  if (stuck > 0) return `unbounded, with ${plural(stuck, 'stuck trial')}`;
+  return capped > 0 ? `unknown, with ${plural(capped, 'capped trial')}` : 'unknown';
 }
 
 function isQuantile(name: Statistic): name is keyof typeof QUANTILES {

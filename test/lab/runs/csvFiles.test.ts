@@ -62,7 +62,8 @@ describe('trials.csv', () => {
         'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms,split_vote,raft_lab_version,sweep_id,' +
         'places,persist,writes_per_second,stall,stalls_per_day,node_timeouts,faults,down,initial_leader,' +
         'candidate_timeout,timer_noise,timer_quantum_ms,timer_phase,clock_drift_ppm,own_latency,reaction,' +
-        'loss_bursts,extra_entries,synchronised_heartbeat,crash_offset,observe_ms,stretch,transport,blocking_writes\r\n',
+        'loss_bursts,extra_entries,synchronised_heartbeat,crash_offset,observe_ms,stretch,transport,blocking_writes,' +
+        'failure,availability,share_without_commits\r\n',
     );
   });
 
@@ -77,7 +78,7 @@ describe('trials.csv', () => {
   it('uses CRLF line endings, words for booleans and empty fields for missing values', () => {
     expect(formatTrials([trialWith(CAPPED)])).toBe(
       '2026-01-02T03-04-05Z-example,0,1,5,4,150,300,75,0,0,false,false,kill,1000,1000.05,1160,,,,1,,1,,,' +
-        '0,0,0,0,0,0.05,true,capped,false,processes,leader-crash,,,,,,,,,,,,,,,0,,,,0\r\n',
+        '0,0,0,0,0,0.05,true,capped,false,processes,leader-crash,,,,,,,,,,,,,,,0,,,,0,,\r\n',
     );
   });
 
@@ -107,7 +108,7 @@ describe('trials.csv', () => {
         const trial = trialWith(given);
         const rounded = asWritten(trial);
         expect(formatTrials([trial])).toBe(
-          csvRows([[...TRIAL_COLUMNS.map(({ field }) => rounded[field]), splitVoteOf(trial)]]),
+          csvRows([TRIAL_COLUMNS.map(({ field }) => rounded[field]).toSpliced(-2, 0, splitVoteOf(trial))]),
         );
       }),
     );
@@ -144,7 +145,7 @@ describe('trials.csv', () => {
   });
 
   it('without engine and kind columns is read as leader crashes of real processes', () => {
-    const older = (line: string): string => line.replace(/(,[^,]*){21}\r\n$/, '\r\n');
+    const older = (line: string): string => line.replace(/(,[^,]*){23}\r\n$/, '\r\n');
     const row = formatTrials([trialWith({ engine: 'simulation' })]);
     expect(parseTrials(older(recordsHeader()) + older(row))).toEqual([
       trialWith({ engine: 'processes', startedOver: null }),

@@ -44,8 +44,8 @@ const rowsOf = async (file) => parse<Record<string, string>>(await text(file.ope
 const noReport = () => Promise.reject(new Error('A CSV needs no report.'));
 
 it.each([
-  ['trials', 94],
-  ['compact', 32],
+  ['trials', 97],
+  ['compact', 33],
 ] as const)(
   'the %s CSV of several runs has the trials that their pooled rate counts',
   async (kind, columns) => {
@@ -60,7 +60,7 @@ it.each([
   },
 );
 
-it.each([27, 28])(
+it.each([30, 31])(
   'a file without its last %i columns gains split_vote when it is exported',
   async (missing) => {
     const { folder, runsFolder, runId } = await stored(1, 30);

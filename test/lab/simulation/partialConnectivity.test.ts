@@ -1,8 +1,5 @@
 // @module-tag slow
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT } from '../../../scripts/lib/project.mjs';
 import type { DelayModel } from '../../../src/lab/simulation/delayModel';
 import { VirtualCluster } from '../../../src/lab/simulation/virtualCluster';
 import { RaftCore } from '../../../src/node/raft/core';
@@ -17,17 +14,16 @@ const A = 1;
 
 type Joined = (from: NodeId, to: NodeId) => boolean;
 
-/** Which links are left. */
-const TOPOLOGIES: Readonly<Record<string, Joined>> = {
-  'A is isolated': (from, to) => from !== A && to !== A,
-  'A cannot receive': (_from, to) => to !== A,
-  'A cannot send': (from) => from !== A,
-  'A–E is cut': (from, to) => from + to !== 6 || from === 3,
-  Ring: (from, to) => [1, 4].includes(Math.abs(from - to)),
-  'Star around C': (from, to) => from === 3 || to === 3,
-  'E cannot receive': (_from, to) => to !== 5,
-  'E receives only from D': (from, to) => to !== 5 || from === 4,
-};
+/** The links that are left in partial partitions that no named failure covers, and the outcome in each of `MODES`. */
+const TOPOLOGIES: readonly (readonly [string, Joined, readonly string[]])[] = [
+  ['A cannot send', (from) => from !== A, ['commits', 'commits', 'commits', 'commits']],
+  ['a ring', (from, to) => [1, 4].includes(Math.abs(from - to)), ['churn', 'commits', 'commits', 'commits']],
+  [
+    'E receives only from D',
+    (from, to) => to !== 5 || from === 4,
+    ['commits', 'commits', 'commits', 'commits'],
+  ],
+];
 
 const MODES = [
   { name: 'plain', preVote: false, checkQuorum: false },
@@ -101,25 +97,10 @@ function outcome(joined: Joined, mode: (typeof MODES)[number], seed: number): st
   return elected === 0 ? 'commits' : 'churn';
 }
 
-/** The same in every run, or the table would say too much. */
 function outcomes(joined: Joined, mode: (typeof MODES)[number]): string {
   return [...new Set([1, 2, 3, 4, 5].map((seed) => outcome(joined, mode, seed)))].join(' or ');
 }
 
-it('docs/raft.md matches the simulated outcomes under partial connectivity', () => {
-  const rows = Object.entries(TOPOLOGIES).map(([name, joined]) => [
-    name,
-    ...MODES.map((mode) => outcomes(joined, mode)),
-  ]);
-  const docs = readFileSync(join(ROOT, 'docs/raft.md'), 'utf8');
-  const table = docs
-    .split('\n')
-    .filter((line) => line.startsWith('|'))
-    .map((line) =>
-      line
-        .split('|')
-        .map((cell) => cell.trim())
-        .slice(1, -1),
-    );
-  for (const row of rows) expect(table).toContainEqual(row);
+it.each(TOPOLOGIES)('PreVote or CheckQuorum keeps a leader that commits: %s', (_, joined, expected) => {
+  expect(MODES.map((mode) => outcomes(joined, mode))).toEqual(expected);
 });

@@ -81,6 +81,8 @@ const ofATrial: Arbitraries<Omit<TrialRecord, keyof typeof ofTheRun>> = {
   host: orNull(fc.string()),
   addedDelayMs: fc.option(fc.double({ noNaN: true, noDefaultInfinity: true })),
   skippedFaults: orNull(fc.constantFrom('remove@350:noLeader', 'crash@0:notRunning heal@0.5:failed')),
+  availability: orNull(fc.constantFrom('unaffected', 'recovers', 'repeats', 'stuck')),
+  shareWithoutCommits: orNull(fc.double({ min: 0, max: 1, noNaN: true })),
 };
 
 const ofATerm: Arbitraries<Omit<TermRecord, 'runId' | 'trial'>> = {

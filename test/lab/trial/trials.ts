@@ -45,6 +45,8 @@ export function trialWith(given: Partial<TrialRecord> = {}): TrialRecord {
     host: null,
     skippedFaults: null,
     addedDelayMs: null,
+    availability: null,
+    shareWithoutCommits: null,
     ...given,
   };
 }

@@ -43,7 +43,7 @@ describe('the flags of a sweep', () => {
     ['', /needs --vary NAME=VALUES/],
     ['--vary latency', /--vary must be NAME=VALUES.*"latency"/],
     ['--vary latency=', /--vary must be NAME=VALUES/],
-    ['--vary colour=1', /NAME is one of kind, nodes, election-timeout/],
+    ['--vary colour=1', /NAME is one of failure, kind, nodes, election-timeout/],
     ['--vary latency=5..1/1', /never reaches its end/],
     ['--vary latency=soon', /"soon" is not a delay/],
     ['--vary election-timeout-max=100', /^The cell with Maximum election timeout 100 ms is invalid/],

@@ -63,6 +63,7 @@ const TEXTS: Readonly<Record<SettingId, fc.Arbitrary<string>>> = {
   leaseReads: onOff,
   transport: fc.constantFrom('unstated', 'udp', 'tcp'),
   blockingWrites: fc.oneof(fc.constant('unstated'), onOff),
+  failure: fc.constantFrom('none', 'leader-crash', 'one-hub'),
   keySkew: fc.integer({ min: 0, max: 50 }).map((n) => String(n / 10)),
   durability: fc.constantFrom('fsync', 'os', 'memory'),
   crash: fc.constantFrom('kill', 'pause'),

@@ -34,7 +34,7 @@ import { agreementAsJson } from '../printed/agreement';
 import { decisionOn, summaryAsJson, summaryAsText } from '../printed/measure';
 import { LabError } from '../../../shared/basics/errors';
 import { percentTick } from '../../../shared/basics/format';
-import type { TrialTimes } from '../../../terminal/flags/limit';
+import { timesOf, type TrialTimes } from '../../../terminal/flags/limit';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, EXIT_UNDECIDED, note, print, type CliContext } from '../../../terminal/io/output';
@@ -125,8 +125,7 @@ export async function measureAndPrint(
         // Only trials of real nodes are compared with a prediction.
         if (experiment.engine === 'processes') trials.push(...progress.newTrials.map(comparedPart));
         if (limits.length === 0) return;
-        for (const { downtimeMs, clientDowntimeMs } of progress.newTrials)
-          times.push({ downtimeMs, clientDowntimeMs });
+        for (const trial of progress.newTrials) times.push(timesOf(trial));
       },
     };
     const summary =
@@ -199,7 +198,7 @@ export async function measureAndPrint(
 /** @throws LabError `bad-argument` if `--strict` has no limit, or a limit needs more trials or clients, or cannot fail */
 function requireCheckable(
   { failIf: limits, strict: isStrict, target: rate }: Values<typeof RESULT_FLAGS>,
-  { trials, precision, cluster, observeMs }: Experiment,
+  { trials, precision, cluster, observeMs, failure }: Experiment,
 ): void {
   if (isStrict && limits.length === 0) {
     throw new LabError(
@@ -219,7 +218,7 @@ function requireCheckable(
         `"${text}" needs at least ${fewestTrials} trials, but a precision or target can end the run after ${earliestEnd}. Use a fixed number of trials, or raise precision.minTrials in an experiment file.`,
       );
     }
-    if (observeMs !== null && allowsAllUpTo(observeMs)) {
+    if (observeMs !== null && failure === undefined && allowsAllUpTo(observeMs)) {
       throw new LabError(
         'bad-argument',
         `"${text}" can never fail, because a trial observes only ${observeMs} ms: lower the limit, or raise --observe.`,

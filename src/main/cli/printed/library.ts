@@ -13,6 +13,7 @@ import { givenNameOf } from '../../../shared/results/runs/title';
 import { whyNoRate } from '../../../shared/results/headlineRate';
 import { inexactSettingsInWords, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
 import { colors } from '../../../terminal/io/colours';
+import { availabilityCell } from '../../../shared/blocks/failureBlocks';
 
 /** Formats the name of a run or sweep, followed by its status marks and tags. */
 export function headLine({ name, pinned, tags }: Labelled, marks: readonly string[]): string {
@@ -34,6 +35,8 @@ export function runLine(info: RunInfo): string {
     splitVoteRate?.value == null || whyNoRate(experiment.kind, summary) !== null
       ? UNKNOWN
       : `${percent(splitVoteRate.value)} (${interval(splitVoteRate)})`;
+  const figures = `split votes ${split} · downtime p50 ${p50Ms === null ? UNKNOWN : `${decimal(p50Ms, 1)} ms`}`;
+  const outcome = summary && availabilityCell(summary)?.text;
   // A generated name would repeat the settings beside it.
   const name = givenNameOf(info) ?? KIND_WORDS[experiment.kind].title;
   return [
@@ -41,7 +44,7 @@ export function runLine(info: RunInfo): string {
     `  ${colors.dim(plainLine(runId))}`,
     ...(damage === null ? [] : [`  ${damage.words}`]),
     ...(unknown === null ? [] : [`  ${unknown}`]),
-    `  ${trialsInRun(info)} · split votes ${split} · downtime p50 ${p50Ms === null ? UNKNOWN : `${decimal(p50Ms, 1)} ms`}`,
+    `  ${trialsInRun(info)} · ${outcome ?? figures}`,
   ].join('\n');
 }
 

@@ -67,6 +67,7 @@ function cellsOf(run: RunInfo): readonly string[] {
   const { startedAt, experiment } = run;
   const { cluster: c } = experiment;
   const summary = summaryOf(run);
+  const isStuck = summary?.availability?.outcome === 'stuck';
   return [
     dayAndTime(startedAt),
     run.damage?.settings === 'lost' ? UNKNOWN : `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
@@ -75,8 +76,8 @@ function cellsOf(run: RunInfo): readonly string[] {
     summary === null || whyNoRateOf(run) !== null
       ? UNKNOWN
       : `${percent(summary.splitVoteRate.value)} · ${interval(summary.splitVoteRate)}`,
-    duration(summary?.downtimeMs.p50 ?? null),
-    duration(summary?.downtimeMs.p99 ?? null),
+    isStuck ? 'stuck' : duration(summary?.downtimeMs.p50 ?? null),
+    isStuck ? 'stuck' : duration(summary?.downtimeMs.p99 ?? null),
   ];
 }
 

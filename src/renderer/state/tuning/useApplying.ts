@@ -98,12 +98,14 @@ export function useApplying() {
     const wanted = { ...settings, ...machineSettingsOf({ stalls, writesPerSecond }), system };
     const left = beyondSetup(experiment);
     const except = left.length === 0 ? '' : `, except: ${left.join(', ')}`;
-    const method = methodOptionsOf(experiment);
-    const switched = METHOD_SWITCHES.filter(({ key }) => key in optionsBefore(method)).map(
-      ({ key, label }) => `${label} is now ${method[key] === true ? 'on' : 'off'}.`,
+    // Live plays a named failure from its menu, and does not measure it.
+    const options: Partial<MeasurementOptions> =
+      experiment.failure === undefined ? { ...taskOf(experiment), ...methodOptionsOf(experiment) } : {};
+    const switched = METHOD_SWITCHES.filter(({ key }) => key in optionsBefore(options)).map(
+      ({ key, label }) => `${label} is now ${options[key] === true ? 'on' : 'off'}.`,
     );
     const message = [`The live cluster now uses the settings of ${source}${except}.`, ...switched].join(' ');
-    return apply(wanted, own, { ...taskOf(experiment), ...method }, message);
+    return apply(wanted, own, options, message);
   }
 
   const reset = (): Promise<boolean> =>

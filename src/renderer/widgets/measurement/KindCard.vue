@@ -2,6 +2,8 @@
 import { computed, ref } from 'vue';
 import { facts } from '../../../shared/blocks/blocks';
 import { readingCell } from '../../../shared/blocks/cells';
+import { availabilityCell } from '../../../shared/blocks/failureBlocks';
+import { FAILURES } from '../../../shared/cluster/failures';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { metricsOfRun } from '../../../shared/results/metrics';
 import { plural } from '../../basics/format';
@@ -13,14 +15,19 @@ import EnlargeButton from '../ui/EnlargeButton.vue';
 const props = defineProps<{ run: Measurement }>();
 
 const enlarged = ref(false);
-const title = computed(() => KIND_WORDS[props.run.experiment.kind].title);
+const title = computed(() => {
+  const { failure, kind } = props.run.experiment;
+  return (failure ? FAILURES[failure] : KIND_WORDS[kind]).title;
+});
 const blocks = computed(() => {
   const { experiment, summary } = props.run;
   const rows = metricsOfRun(experiment).map(
     (metric) =>
       [{ text: metric.name, tip: metric.about }, readingCell(metric, metric.read(summary))] as const,
   );
-  return [facts(rows.slice(0, 1), true), facts(rows.slice(1))];
+  const availability = availabilityCell(summary);
+  const all = availability === null ? rows : [['availability', availability] as const, ...rows];
+  return [facts(all.slice(0, 1), true), facts(all.slice(1))];
 });
 </script>
 
