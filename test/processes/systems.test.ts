@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Command } from '../../src/node/kv/command';
 import type { Result } from '../../src/node/kv/result';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
@@ -19,6 +19,8 @@ import type { MeasuredSystem } from '../../src/shared/cluster/wantedCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
 import { folderForTest } from '../folders';
 import { needs } from '../needs';
+import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
+import { until } from './support';
 
 /** With short timeouts, and the least time in which their followers can miss a leader, ms. */
 const MEASURED = [
@@ -55,6 +57,29 @@ it('NATS elects a new metadata leader when the current one is killed', needs('NA
 });
 
 for (const { system, adapter, keys, leastMs } of MEASURED) {
+  it(
+    `a client of ${adapter.name} writes through another member if the leader does not answer it`,
+    needs(adapter.name),
+    async () => {
+      const started = await startScratchCluster(await systemSpawner(system), {
+        ...usualSettings(system),
+        ...keys,
+      });
+      onTestFinished(() => started.end());
+      const { cluster } = started;
+      const leader = await until('a leader that all follow', () => {
+        const { leader: id, nodes } = cluster.snapshot();
+        return nodes.every((node) => node.leader === id) ? id : null;
+      });
+      const { request } = adapter;
+      vi.spyOn(adapter, 'request').mockImplementation((member, ...rest) =>
+        member.id === leader ? new Promise(() => undefined) : request(member, ...rest),
+      );
+      const end = await cluster.workload.send({ type: 'put', key: 'k', value: 'v' }, leader, () => undefined);
+      expect(end).toMatchObject({ type: 'applied', node: expect.toSatisfy((node) => node !== leader) });
+    },
+  );
+
   it(
     `${adapter.name} is measured like built-in nodes: leader kills, terms, client downtime`,
     needs(adapter.name),

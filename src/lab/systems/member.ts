@@ -57,6 +57,10 @@ export class Member implements ForkedProcess, RelayedMember {
   /** Aborts pending client requests when the member is not the leader. etcd would keep them waiting for seconds. */
   #leadership = leadership();
   #starting: NodeJS.Timeout | null = null;
+  /** Number of client requests that the member has completed. */
+  #completed = 0;
+  /** Number of clients that were sent on to another member, which picks the next one in turn. */
+  #sentOn = 0;
 
   constructor(host: MemberHost) {
     this.#host = host;
@@ -245,7 +249,28 @@ export class Member implements ForkedProcess, RelayedMember {
   }
 
   async #write({ requestId, command }: ClientRequest): Promise<void> {
+    const completed = this.#completed;
+    const silence = setTimeout(() => {
+      if (this.#completed === completed) this.#sendOn(requestId);
+    }, this.#config?.timing.electionTimeoutMaxMs);
     const outcome = await this.#outcomeOf(command);
+    clearTimeout(silence);
+    if (outcome.ok) this.#completed += 1;
+    this.#answer(requestId, outcome);
+  }
+
+  /**
+   * Sends a client to another member, which forwards its request to the leader. A member can lead without serving
+   * clients, and a client that waited for it would measure that member, not the cluster. The first request stays open.
+   */
+  #sendOn(requestId: number): void {
+    const others = this.#config?.servers.filter((id) => id !== this.#config?.id) ?? [];
+    const next = others[this.#sentOn % others.length];
+    this.#sentOn += 1;
+    if (next !== undefined) this.#answer(requestId, { ok: false, reason: 'lost', leader: next });
+  }
+
+  #answer(requestId: number, outcome: Outcome): void {
     if (!this.#hasExited) this.#tell({ type: 'answers', answers: packAnswers([{ requestId, outcome }]) });
   }
 
