@@ -1,4 +1,5 @@
 # Every link is cut, except those of one follower. With PreVote alone, nothing commits: add checkQuorum to recover.
+name: failure
 failure: one-hub
 cluster:
   latency: 2

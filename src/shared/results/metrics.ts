@@ -73,7 +73,7 @@ const TABLE = [
     unit: 'perHour',
     columns: ['spurious_per_hour', 'spurious_per_hour_low', 'spurious_per_hour_high'],
     better: 'less',
-    isOf: observed,
+    isOf: (subject) => observed(subject) && !subject.hasFailure,
     read: ({ spurious }) => spurious?.perHour ?? null,
     details: spuriousDetails,
   },

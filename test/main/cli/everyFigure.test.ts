@@ -17,6 +17,7 @@ const TRIED = {
   down: ['1'],
   durability: ['os'],
   electionTimeout: ['200-400'],
+  failure: ['leader-deaf'],
   heartbeat: ['20'],
   jitter: ['5'],
   transport: ['tcp', '--loss 5%'],

@@ -58,9 +58,9 @@ const blocks = computed(() => {
       why === undefined ? null : `This range is left out of the recommendation, because it ${why}.`,
       'warn',
     ),
-    facts([availability && ['availability', availability]]),
-    facts([rowOf(shown)], availability === null),
+    availability === null ? facts([rowOf(shown)], true) : null,
     facts([
+      ...(availability === null ? [] : [['availability', availability] as const, rowOf(shown)]),
       ...metrics.filter(({ id }) => id !== shown.id).map(rowOf),
       ...winRows(winnersOfCell(view.sweep, { cell, summary })),
     ]),
