@@ -15,7 +15,7 @@ import {
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
 import type { CauseName } from '../../shared/predict/causes';
 import type { ClusterDescription } from '../../shared/predict/description';
-import { withChange, type WhatHelps } from '../../shared/predict/improvement';
+import { withChange, withNeededCheckQuorum, type WhatHelps } from '../../shared/predict/improvement';
 import { isSameMinAndHeartbeat } from '../../shared/predict/sameSetting';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';
@@ -61,7 +61,9 @@ function changesToTry(cluster: ClusterDescription): Change[][] {
       },
     !assumed.persist && isSlowDisk(persist) && { kind: 'disk', writeMs: ASSUMED_WRITE.ms },
   ];
-  return [settings, hardware].map((changes) => changes.filter((change) => change !== false));
+  return [settings, hardware].map((changes) =>
+    changes.flatMap((change) => (change ? withNeededCheckQuorum(cluster, change) : [])),
+  );
 }
 
 /** @param errors standard errors by which to take the figures worse than they are, or better if negative */

@@ -289,7 +289,7 @@ export interface Recommendation extends RangeAdvice {
 }
 
 /** A single change to a cluster, other than its timeouts. */
-export type Change =
+export type Change = (
   | { readonly kind: 'pre-vote' | 'no-blocking-writes' }
   /** `nodes` includes the `added` ones. `sites` are those of the added nodes, in a cluster with sites. */
   | {
@@ -298,7 +298,11 @@ export type Change =
       readonly added: number;
       readonly sites?: readonly string[];
     }
-  | { readonly kind: 'disk'; readonly writeMs: number };
+  | { readonly kind: 'disk'; readonly writeMs: number }
+) & {
+  /** Set if CheckQuorum is turned on too, because the changed cluster could get stuck in a partition without it. */
+  readonly checkQuorum?: true;
+};
 
 /** A change that is clearly better than the recommended range alone. */
 export interface Improvement {

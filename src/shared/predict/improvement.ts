@@ -1,6 +1,12 @@
 import { unreachable } from '../basics/errors';
 import { duration, inSeries, rangeInWords, UNKNOWN } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
+import {
+  addsStuckFailure,
+  isStuckWithOneHub,
+  NEEDS_CHECK_QUORUM,
+  type ElectionDesign,
+} from '../cluster/stuckFailures';
 import { sitesOf } from '../delays/places';
 import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
 import type { AdvicePoint, Change, Improvement } from './advice';
@@ -17,9 +23,10 @@ export interface WhatHelps {
   readonly splitCauses: readonly CauseName[];
 }
 
-export function withChange<
-  T extends Pick<ClusterSettings, 'nodes' | 'places' | 'preVote' | 'blockingWrites' | 'persist'>,
->(settings: T, change: Change): T {
+type Changeable = ElectionDesign & Pick<ClusterSettings, 'places' | 'blockingWrites' | 'persist'>;
+
+export function withChange<T extends Changeable>(before: T, change: Change): T {
+  const settings = change.checkQuorum ? { ...before, checkQuorum: true } : before;
   switch (change.kind) {
     case 'pre-vote':
       return { ...settings, preVote: true };
@@ -37,6 +44,14 @@ export function withChange<
   }
 }
 
+/** Adds CheckQuorum to a change that would otherwise add a stuck failure, or turn on PreVote where that causes one. */
+export function withNeededCheckQuorum(settings: Changeable, change: Change): Change {
+  const changed = withChange(settings, change);
+  const isNeeded =
+    change.kind === 'pre-vote' ? isStuckWithOneHub(changed) : addsStuckFailure(settings, changed);
+  return isNeeded ? { ...change, checkQuorum: true } : change;
+}
+
 /** Formats a difference in the number of servers: "two more servers". */
 export function serversInWords(servers: number, direction: 'more' | 'fewer'): string {
   return `${['one', 'two'][servers - 1] ?? servers} ${direction} server${servers === 1 ? '' : 's'}`;
@@ -45,12 +60,15 @@ export function serversInWords(servers: number, direction: 'more' | 'fewer'): st
 export function changeInWords(change: Change): { readonly action: string; readonly price: string } {
   switch (change.kind) {
     case 'pre-vote':
-      return { action: 'Turn on PreVote', price: 'one more round trip' };
+      return {
+        action: `Turn on PreVote${change.checkQuorum ? ' and CheckQuorum' : ''}`,
+        price: 'one more round trip',
+      };
     case 'no-blocking-writes':
       return { action: 'Remove blocking writes', price: 'a heartbeat path that bypasses the disk' };
     case 'voter':
       return {
-        action: `Use ${change.nodes} nodes`,
+        action: `Use ${change.nodes} nodes${change.checkQuorum ? ' with CheckQuorum' : ''}`,
         price: `${serversInWords(change.added, 'more')}${change.sites ? ` in ${inSeries([...new Set(change.sites)])}` : ''}`,
       };
     case 'disk':
@@ -61,7 +79,7 @@ export function changeInWords(change: Change): { readonly action: string; readon
 }
 
 /**
- * Formats an improvement as a sentence: what to do, its gain and its cost.
+ * Formats an improvement as a sentence: what to do, its gain and its cost. A second one says why CheckQuorum is part of it.
  *
  * @param advised the recommended setting without the change
  */
@@ -90,7 +108,8 @@ export function improvementSentence(
     recommended,
   );
   const at = isSameSetting(recommended, advised) ? '' : `at ${timeouts} `;
-  return `${action} ${at}to cut ${inSeries(gains)}, for ${inSeries(costs)}.`;
+  const why = change.checkQuorum ? ` ${NEEDS_CHECK_QUORUM}` : '';
+  return `${action} ${at}to cut ${inSeries(gains)}, for ${inSeries(costs)}.${why}`;
 }
 
 /** Returns improvements as `--json` has them. */

@@ -41,6 +41,38 @@ it.each([
   },
 );
 
+it.each([
+  ['--nodes 3', [{ kind: 'pre-vote' }, { kind: 'voter', nodes: 5, added: 2 }]],
+  [
+    '--nodes 4',
+    [
+      { kind: 'pre-vote', checkQuorum: true },
+      { kind: 'voter', nodes: 5, added: 1 },
+    ],
+  ],
+  ['--nodes 4 --check-quorum', [{ kind: 'pre-vote' }, { kind: 'voter', nodes: 5, added: 1 }]],
+  ['--nodes 3 --latency 15 --pre-vote', [{ kind: 'voter', nodes: 5, added: 2, checkQuorum: true }]],
+  ['--nodes 3 --latency 15 --lease-reads', [{ kind: 'voter', nodes: 5, added: 2, checkQuorum: true }]],
+  ['--nodes 4 --latency 15 --pre-vote', [{ kind: 'voter', nodes: 5, added: 1 }]],
+])('an offer for %s brings CheckQuorum only where it would add a stuck failure', (flags, changes) => {
+  const question = flags.includes('--latency')
+    ? questionOf(flags)
+    : questionOf(`${flags} --latency 0.3 --no-blocking-writes`, 'lognormal:5:0.7');
+  expect(whatHelps(question).improvements.map(({ change }) => change)).toEqual(changes);
+});
+
+it('PreVote with CheckQuorum is offered at the range and with the figures of the pair', async () => {
+  const cluster = 'predict --nodes 4 --latency 0.3 --persist lognormal:5:0.7 --no-blocking-writes';
+  const [offer] = (await jsonOf(cluster)).improvements;
+  const pair = (await jsonOf(`${cluster} --pre-vote --check-quorum`)).recommendation.recommended;
+  const alone = (await jsonOf(`${cluster} --pre-vote`)).recommendation.recommended;
+  expect(offer.recommended).toEqual(pair);
+  expect(pair.minMs).toBeGreaterThan(alone.minMs);
+  expect(offer.text).toMatch(
+    /^Turn on PreVote and CheckQuorum at 200–400 ms, heartbeat 50 ms to cut .*\. Without CheckQuorum, a partial partition could then stop all commits\.$/,
+  );
+});
+
 it('a cancelled question stops simulating', () => {
   const question = questionOf('--nodes 4 --latency 14');
   recommendRange(question);

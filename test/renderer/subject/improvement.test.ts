@@ -64,6 +64,23 @@ it('each offered change is a predicted row, one click makes it current, and Undo
   expect(open.lab.cluster!.settings.preVote).toBe(false);
 });
 
+it.each([
+  ['PreVote', { ...LAN, nodes: 4 }, /^150–300 ms, 4 nodes, PreVote, CheckQuorum$/, { nodes: 4 }],
+  ['two more nodes', { nodes: 3, preVote: true }, /^150–500 ms, 5 nodes.*CheckQuorum$/, { nodes: 5 }],
+])(
+  'a click on %s turns on the CheckQuorum that it needs, and one Undo reverts all',
+  async (_, own, row, offered) => {
+    const open = await live(own);
+    const before = open.lab.cluster!.settings;
+    await click(open.button(row));
+    await open.pass(1500);
+    expect(open.lab.cluster!.settings).toMatchObject({ ...offered, preVote: true, checkQuorum: true });
+    await click(open.button(/^Undo/));
+    await open.pass(1500);
+    expect(open.lab.cluster!.settings).toEqual(before);
+  },
+);
+
 it('Compare measures the current design, the recommended range and the offers, and waits for late offers', async () => {
   const { promise: mayAnswer, resolve } = deferred();
   const open = await live({ nodes: 3 }, { whatHelps: (request) => mayAnswer.then(() => whatHelps(request)) });
