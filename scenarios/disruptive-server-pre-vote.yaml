@@ -19,6 +19,8 @@ steps:
       - { type: campaign, node: E }
     expect: { leader: A, term: 1 }
 
-  - say: E rejoins, hears from A and follows it. No election is needed.
+  - say: >-
+      E rejoins, hears from A and follows it. No election is needed. Use CheckQuorum too: with PreVote alone,
+      a partial partition can stop all commits.
     do: { type: rejoin, node: E }
     expect: { leader: A, role: { E: follower }, term: 1 }

@@ -1,6 +1,7 @@
 import { cached } from '../basics/cache';
 import { inSeries, rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
+import { addsStuckFailure, NEEDS_CHECK_QUORUM } from '../cluster/stuckFailures';
 import { sitesOf } from '../delays/places';
 import { durabilityOf, withFast } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
@@ -96,7 +97,8 @@ export function lostProtectionInWords(current: ClusterSettings, design: ClusterS
     current.checkQuorum && !design.checkQuorum && 'CheckQuorum',
   ];
   const names = inSeries(lost.filter((name) => name !== false));
-  return names && `Crashes do not show the benefit of ${names} in a partition.`;
+  if (names !== '') return `Crashes do not show the benefit of ${names} in a partition.`;
+  return addsStuckFailure(current, design) ? NEEDS_CHECK_QUORUM : '';
 }
 
 /** Names a design by the least that tells it from the current one: "150–500 ms", "heartbeat 50 ms" or "PreVote". */

@@ -30,7 +30,13 @@ const preVote = storedRun(300, 5, 1000, 440, { seed: 2, preVote: true });
 const seven = storedRun(300, 1, 1000, 300, { seed: 3, nodes: 7 });
 
 it('the verdict names the best design on the same hardware, and the gain and cost of other hardware', async () => {
-  const open = await live([plain, preVote, seven]);
+  const guarded = { checkQuorum: true };
+  const runs = [
+    storedRun(300, 58, 1000, undefined, guarded),
+    storedRun(300, 5, 1000, 440, { ...guarded, seed: 2, preVote: true }),
+    storedRun(300, 1, 1000, 300, { ...guarded, seed: 3, nodes: 7 }),
+  ];
+  const open = await live(runs, guarded);
   expect(names()).toEqual([
     '150–300 ms, no PreVote current',
     '150–300 ms, PreVote best',
@@ -100,6 +106,13 @@ it('a verdict that drops CheckQuorum says that crashes do not show its benefit',
   await live([plain, guarded], { checkQuorum: true });
   expect(verdict()).toMatch(
     /^150–300 ms without CheckQuorum is best .* Crashes do not show the benefit of CheckQuorum in a partition\.$/,
+  );
+});
+
+it('a verdict for PreVote alone on five nodes says that it needs CheckQuorum', async () => {
+  await live([plain, preVote]);
+  expect(verdict()).toMatch(
+    /^150–300 ms with PreVote is best .* Without CheckQuorum, a partial partition could then stop all commits\.$/,
   );
 });
 
