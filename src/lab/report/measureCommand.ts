@@ -39,11 +39,10 @@ const ALWAYS: readonly SettingId[] = ['nodes', 'electionTimeout', 'heartbeat'];
 
 /** Returns the `raft-lab measure …` arguments that reproduce an experiment, or null if flags cannot express it. */
 export function measureWords(experiment: Experiment): readonly string[] | null {
-  const { kind, name, engine, system, cluster, environment, conditions } = experiment;
+  const { kind, name, engine, system, environment, conditions } = experiment;
   const { trials, precision, concurrency, seed } = experiment;
-  const { persist, stall = NO_DELAY, timerNoise, timerQuantumMs, timerPhase } = environment;
+  const { persist, timerNoise, timerQuantumMs, timerPhase } = environment;
   const { nodeTimeouts, leader } = conditions;
-  const roundTrips = Object.values(cluster.places?.roundTrips ?? {}).flatMap((row) => Object.values(row));
   const unsaid =
     kind !== 'leader-crash' ||
     // The flag only turns the usual stretch on or off.
@@ -62,7 +61,7 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
       timerQuantumMs,
       timerPhase,
     }) ||
-    [cluster.latency, ...roundTrips, persist, stall, timerNoise].some(isLong);
+    longDelaysOf(experiment).length > 0;
   if (unsaid) return null;
   const when = (differs: boolean, ...words: readonly string[]) => (differs ? words : []);
   return [
@@ -83,7 +82,8 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
   ];
 }
 
-function flagWords(id: SettingId, experiment: Experiment): string[] {
+/** Returns the flag of a setting with its value, or nothing if the command's default is the same. */
+export function flagWords(id: SettingId, experiment: Experiment): string[] {
   const { system } = experiment;
   const cluster = system === undefined ? DEFAULTS.cluster : usualSettings(system);
   const usual = { ...DEFAULTS, cluster, trialCapMs: defaultCapMs(experiment) };
@@ -102,9 +102,13 @@ function isDiskStated(id: SettingId, experiment: Experiment): boolean | null {
   return id === 'durability' ? durabilityOf(experiment) === experiment.cluster.durability : null;
 }
 
-/** Whether a distribution is too long for a command line, such as a list of thousands of samples. */
-function isLong(delay: Distribution): boolean {
-  return distributionLabel(delay) !== formatDistribution(delay);
+/** Returns the delays that are too long for a command line, such as a list of thousands of samples. */
+export function longDelaysOf({ cluster, environment }: Experiment): Distribution[] {
+  const { persist, stall = NO_DELAY, timerNoise } = environment;
+  const roundTrips = Object.values(cluster.places?.roundTrips ?? {}).flatMap((row) => Object.values(row));
+  return [cluster.latency, ...roundTrips, persist, stall, timerNoise].filter(
+    (delay) => distributionLabel(delay) !== formatDistribution(delay),
+  );
 }
 
 /** Joins arguments into a command line, quoting them for a POSIX shell where needed. */

@@ -24,6 +24,7 @@ import {
   type RangeAdvice,
   type Verification,
 } from '../predict/advice';
+import { describeAdvised } from '../predict/adviceEnvironment';
 import {
   adviceFigures,
   settingInWords,
@@ -55,6 +56,7 @@ import {
   type Value,
 } from './blocks';
 import { estimateCell, rateCell } from './cells';
+import { deafLeaderBlocks, deafLeaderOfSystem } from './deafLeaderBlocks';
 import { siteSections } from './siteBlocks';
 
 const VERDICTS: Readonly<Record<GoalVerdict, Value>> = {
@@ -207,11 +209,15 @@ function predictedRow(
   return figureRow({ ...figure, goal, basis: `95% CI ${bounds} · ${figure.basis}` });
 }
 
-export function adviceTrade(advice: Advice): Block[] {
-  return tradeBlocks(
-    advice,
-    sourceOf(advice.request.evidence, 'range') === 'assumed' ? 'default' : 'current',
-    text(caveatsInWords(advice.caveats, advice.recommended), 'warn'),
+/** @param command see `deafLeaderBlocks` */
+export function adviceTrade(advice: Advice, command: string | null = null): Block[] {
+  return blocksOf(
+    tradeBlocks(
+      advice,
+      sourceOf(advice.request.evidence, 'range') === 'assumed' ? 'default' : 'current',
+      text(caveatsInWords(advice.caveats, advice.recommended), 'warn'),
+    ),
+    deafLeaderBlocks(describeAdvised(advice.request), command),
   );
 }
 
@@ -256,6 +262,7 @@ export function verdictBlocks(advice: SystemAdvice, subtitle: readonly Block[] =
   const reasons = blocksOf(
     text(why),
     text(guidance),
+    text(deafLeaderOfSystem(advice.system, advised.setting.elections)),
     text(
       warnings.filter((warning) => !first.includes(warning)).map((warning) => `Note: ${warning}`),
       'warn',

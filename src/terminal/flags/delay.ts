@@ -37,7 +37,7 @@ export interface GivenText {
 export function delayWithFile(role: DelayRole, about: string): Flag<GivenText | undefined> {
   return flag('<delay>', about, (text, name) => {
     const given = delayIn(text, name, role);
-    return { text: formatDistribution(given.delay), files: 'name' in given ? [given] : [] };
+    return { text: formatDistribution(given.delay), files: isFromFile(given) ? [given] : [] };
   });
 }
 
@@ -66,6 +66,10 @@ export interface GivenDelay extends Pick<DelayFile, 'episode'> {
   readonly delay: Distribution;
   /** Statistics of the file that the delay was read from. Null if the delay was given inline. */
   readonly facts: DelayFacts | null;
+}
+
+export function isFromFile(given: GivenDelay | NamedFile | undefined): given is NamedFile {
+  return given !== undefined && 'name' in given;
 }
 
 /** Defines a delay flag whose value also carries the statistics of the file it was read from, if any. */

@@ -42,7 +42,9 @@ vi.mock('../../../src/shared/predict/prediction', async (original) => ({
   PREDICTED_ELECTIONS: 200,
 }));
 // `advise --json` would also advise on every other system, and rank the sites.
-vi.mock('../../../src/tools/advisor/cli/printedAdvice', () => ({ adviceAsText: JSON.stringify }));
+vi.mock('../../../src/tools/advisor/cli/printedAdvice', () => ({
+  adviceAsText: (advice) => JSON.stringify(advice),
+}));
 vi.mock('../../../src/tools/advisor/leaders', () => ({ leadersAdvice: () => [] }));
 
 /** States everything whose default differs between entry points. */

@@ -97,7 +97,7 @@ describe('predict', () => {
 
   it('stops simulating a range that elects no leader, and recommends one that does', async () => {
     const out = await asText('--nodes 3 --latency 160');
-    expect(out).toContain('(500 simulated crashes, seed 1; 500 reached the time cap)');
+    expect(out).toContain('(500 crashes, seed 1; 500 reached the time cap)');
     expect(out).toMatch(/Recommended {2}400–\d{4} ms/);
   });
 

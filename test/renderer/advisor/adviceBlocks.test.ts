@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
-import { adviceEvidence } from '../../../src/shared/blocks/adviceBlocks';
+import { adviceEvidence, adviceTrade } from '../../../src/shared/blocks/adviceBlocks';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { fakeAdvice } from '../fakeAdvice';
 
@@ -16,4 +16,15 @@ it('an alternative goal is listed if its setting differs from the recommendation
     title: { text: 'With other goals' },
     blocks: [{ rows: [[{ text: 'other heartbeat' }, {}]] }],
   });
+});
+
+it.each([
+  [{ checkQuorum: false }, true],
+  [{ checkQuorum: true, leasesOnly: true }, true],
+  [{ checkQuorum: true }, false],
+])('with %j, the window names the question on failures, and no command: %s', (switches, isWarned) => {
+  const environment = { ...inputsOf(FIRST_ENVIRONMENT).environment, ...switches };
+  const said = JSON.stringify(adviceTrade(fakeAdvice({ goal: DEFAULT_GOAL, environment, seed: 1 })));
+  expect(/blocks every write.*“Which failures does my design survive\?”/.test(said)).toBe(isWarned);
+  expect(said).not.toContain('raft-lab');
 });

@@ -24,7 +24,7 @@ import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
 import { isNone } from '../../../shared/delays/distribution';
 import { lossInWords, worstOf } from '../../../shared/delays/linkFiles';
-import { filesOfFlags, type SettingFlag } from '../../../terminal/flags/settings';
+import { filesOfFlags, filesWithRates, type SettingFlag } from '../../../terminal/flags/settings';
 import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema, type SystemId } from '../../../shared/systems';
@@ -166,6 +166,7 @@ export const predict = command({
           rules: cluster.system === undefined ? modelled?.setting.elections : undefined,
           warnings,
           typed: new Set(texts.keys()),
+          files: [...files, ...filesWithRates(flags)],
           caveats,
           improvements,
           loadCaveats,

@@ -1,11 +1,14 @@
+import { failuresCommand } from '../../../lab/report/failuresCommand';
 import { recommendationLead, tradeBlocks } from '../../../shared/blocks/adviceBlocks';
 import { blocksOf, facts, lead, numbers, section, text, type Block } from '../../../shared/blocks/blocks';
 import { decimal, rateCell } from '../../../shared/blocks/cells';
+import { deafLeaderBlocks, deafLeaderOfSystem } from '../../../shared/blocks/deafLeaderBlocks';
 import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { RETRANSMISSION_IN_WORDS } from '../../../shared/delays/retransmission';
 import { delayInWords } from '../../../shared/delays/delayWords';
+import type { NamedFile } from '../../../shared/delays/linkFiles';
 import type { Improvement, RangeAdvice } from '../../../shared/predict/advice';
 import type { EveryField } from '../../../shared/predict/description';
 import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
@@ -62,6 +65,8 @@ interface Asked extends PredictQuestion {
   readonly rules?: ElectionRules | undefined;
   /** The keys of the flags that were given. */
   readonly typed: ReadonlySet<string>;
+  /** The files from which the cluster's delays were read. */
+  readonly files: readonly NamedFile[];
   readonly caveats: RateCaveats;
   readonly improvements: readonly Improvement[];
   /** How the simulated load differs from the stated one, if it does. */
@@ -90,7 +95,11 @@ export function predictionAsText(
     text(asked.warnings, 'warn'),
     text(siteLossWarning(cluster), 'warn'),
     recommendation === null
-      ? [lead({ text: `Leader ${failure}`, detail: setting }), figureBlocks(prediction, asked)]
+      ? [
+          lead({ text: `Leader ${failure}`, detail: setting }),
+          figureBlocks(prediction, asked),
+          onDeafLeader(asked),
+        ]
       : [
           recommendationLead(
             recommendation,
@@ -103,9 +112,16 @@ export function predictionAsText(
             ),
             caveatBlocks(asked),
           ]),
+          onDeafLeader(asked),
           text(basisOf(prediction, asked, recommendation), 'soft'),
         ],
   ]);
+}
+
+/** The systems that the lab can run have no `rules` here, and their leaders all step down. */
+function onDeafLeader({ cluster, files, system, rules }: Asked): Block[] {
+  if (system === undefined) return deafLeaderBlocks(cluster, failuresCommand(cluster, files));
+  return text(rules ? deafLeaderOfSystem(system, rules) : null);
 }
 
 function caveatBlocks({ caveats, loadCaveats, settings }: Asked): Block[] {
@@ -140,7 +156,8 @@ function basisOf(
     ...(asked.elections < PREDICTED_ELECTIONS
       ? ['The range is chosen on a larger sample, whatever --trials and --seed are.']
       : []),
-    'To set goals, use raft-lab advise. For the formulas, add --trials 0.',
+    // Without CheckQuorum, the table of failures is the next step, and a terminal of 24 lines has room for only one.
+    ...(cluster.checkQuorum ? ['To set goals, use raft-lab advise. For the formulas, add --trials 0.'] : []),
   ];
 }
 
@@ -148,7 +165,7 @@ function sampleInWords({ summary }: SimulatedCrashes, { seed }: Asked): string {
   const { trials, capped, splitVoteRate, downtimeIntervals } = summary;
   const p99 = boundsInWords(downtimeIntervals.p99, duration);
   const unfinished = capped === 0 ? '' : `; ${count(capped)} reached the time cap`;
-  return `95% CI of the current range: ${interval(splitVoteRate)} split votes${p99 ? `, p99 downtime ${p99}` : ''} (${count(trials)} simulated crashes, seed ${seed}${unfinished}).`;
+  return `Current 95% CI: ${interval(splitVoteRate)} split votes${p99 ? `, p99 ${p99}` : ''} (${count(trials)} crashes, seed ${seed}${unfinished}).`;
 }
 
 /** Builds the simulated figures, or without a simulation those of the formulas, and the spurious elections. */

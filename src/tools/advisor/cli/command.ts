@@ -48,7 +48,7 @@ import { checked } from '../../../terminal/flags/checked';
 import { plural } from '../../../shared/basics/format';
 import { clusterSizeIn } from '../configuration/clusterSize';
 import { configurationIn } from './configurationFlag';
-import { delayWithFacts } from '../../../terminal/flags/delay';
+import { delayWithFacts, isFromFile } from '../../../terminal/flags/delay';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { clusterOf, seed } from '../../../terminal/flags/experiment';
 import { refuseTraits, requireSwitch, SWITCHES } from '../../../terminal/flags/systemSwitches';
@@ -203,7 +203,8 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
   const systems = flags.json
     ? systemIdSchema.options.map((system) => systemAdvice({ ...ofSystems, system }))
     : [];
-  print(flags.json ? adviceAsJson(advice, systems) : adviceAsText(advice));
+  const files = [flags.latency, flags.persist, ...(flags.places?.files ?? [])].filter(isFromFile);
+  print(flags.json ? adviceAsJson(advice, systems) : adviceAsText(advice, files));
   return advice.recommended.feasible;
 }
 

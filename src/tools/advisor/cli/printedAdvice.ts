@@ -1,3 +1,4 @@
+import { failuresCommand } from '../../../lab/report/failuresCommand';
 import {
   adviceEvidence,
   adviceTrade,
@@ -10,20 +11,23 @@ import {
 } from '../../../shared/blocks/adviceBlocks';
 import { text } from '../../../shared/blocks/blocks';
 import { siteSections } from '../../../shared/blocks/siteBlocks';
+import type { NamedFile } from '../../../shared/delays/linkFiles';
 import { constantPairs } from '../../../shared/delays/places';
 import type { Advice, AdviceBase } from '../../../shared/predict/advice';
+import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
 import { isAssumedHeartbeat } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-export function adviceAsText(advice: Advice): string {
+/** @param files the files from which the request's delays were read */
+export function adviceAsText(advice: Advice, files: readonly NamedFile[]): string {
   return blocksAsText([
     recommendationLead(advice, isAssumedHeartbeat(advice.request, advice.recommended.heartbeatMs)),
     text(environmentInWords(advice.request), 'soft'),
     text(
       'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
     ),
-    adviceTrade(advice),
+    adviceTrade(advice, failuresCommand(describeAdvised(advice.request), files)),
     adviceEvidence(advice),
     assumptionSection({ assumptions: [...advice.assumptions, ...spreadHint(advice)] }),
   ]);
