@@ -78,6 +78,17 @@ export function lossyOrSlowCluster(seed: number): string {
   );
 }
 
+/** Returns the flags of a cluster that often lacks what an offer would bring. */
+export function improvableCluster(seed: number): string {
+  const { nodes, places, latency, loss, persist, transport, down } = DRAWS;
+  const switches = {
+    preVote: ({ maybe }) => maybe(0.35),
+    checkQuorum: ({ maybe }) => maybe(0.25),
+    blockingWrites: ({ maybe }) => maybe(0.35),
+  };
+  return drawnBy({ nodes, places, latency, loss, persist, transport, down, ...switches }, seed);
+}
+
 function drawnBy(draws: Partial<typeof DRAWS>, seed: number): string {
   const random = seededRandom(seed);
   const pick = (...values) => values[Math.floor(random() * values.length)];

@@ -1,0 +1,100 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { crashExperiment } from '../../../src/lab/predict/crashExperiment';
+import { improvementsFor } from '../../../src/lab/predict/improvements';
+import { chooseRange } from '../../../src/lab/predict/recommendRange';
+import { withShownFigures } from '../../../src/lab/predict/shownFigures';
+import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { summarise } from '../../../src/lab/trial/summary';
+import { cached } from '../../../src/shared/basics/cache';
+import { serverIds } from '../../../src/shared/basics/ids';
+import { FAILURE_NAMES } from '../../../src/shared/cluster/failures';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { whyNotFailureIn } from '../../../src/shared/experiment/failureTrials';
+import { withTimeouts } from '../../../src/shared/predict/advice';
+import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { describeExperiment } from '../../../src/shared/predict/description';
+import { withChange } from '../../../src/shared/predict/improvement';
+import { SETTINGS } from '../../../src/shared/settings/settings';
+import { experimentIn } from '../../main/cli/raftLab';
+import { improvableCluster } from './randomClusters';
+
+/** `RAFT_LAB_SEEDS=200` tries more clusters. `RAFT_LAB_FIRST_SEED` selects other ones. */
+const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 1 } = process.env;
+/** Few clusters that between them get every kind of offer. */
+const USUAL = [7, 11, 12, 19, 25, 26].map(improvableCluster);
+const CLUSTERS =
+  RAFT_LAB_SEEDS === undefined
+    ? USUAL
+    : serverIds(Number(RAFT_LAB_SEEDS)).map((n) => improvableCluster(n - 1 + Number(RAFT_LAB_FIRST_SEED)));
+const TRIALS = 3;
+const SAMPLE = { elections: 2000, seed: 1 };
+
+/** Returns the cluster at its recommended range, and each offer with the design that it leads to. */
+function offersFor(flags) {
+  const cluster = describeExperiment(experimentIn(`--engine simulation ${flags}`));
+  const question = clusterQuestion(cluster, null);
+  const advised = withShownFigures(chooseRange(question).recommended, cluster, SAMPLE);
+  const offers = improvementsFor(question, advised, SAMPLE).map(({ change, recommended }) => ({
+    change,
+    design: withTimeouts(withChange(cluster, change), recommended),
+  }));
+  return { before: withTimeouts(cluster, advised), offers };
+}
+
+function isStuck(design, failure) {
+  const base = crashExperiment(design, { trials: TRIALS, seed: 1 });
+  if (whyNotFailureIn(failure, base) !== null) return false;
+  return outcomeOf(experimentSchema.parse(SETTINGS.failure.apply(failure, base))) === 'stuck';
+}
+
+function outcomeOf(experiment) {
+  const trials = [...simulateTrials({ experiment })].map(({ trial }) => trial);
+  return summarise(trials, null).availability!.outcome;
+}
+
+const addedStuckFailures = (before, after) =>
+  FAILURE_NAMES.filter((failure) => isStuck(after, failure) && !isStuck(before, failure));
+
+const known = new Map();
+const offered = (flags) => cached(known, flags, offersFor);
+const usualOffers = () =>
+  USUAL.map(offered).flatMap(({ before, offers }) => offers.map((offer) => ({ ...offer, before })));
+
+it.each(CLUSTERS)('no offer adds a failure in which the cluster is stuck: %s', (flags) => {
+  const { before, offers } = offered(flags);
+  const added = offers.flatMap(({ change, design }) =>
+    addedStuckFailures(before, design).map((failure) => ({ change, failure })),
+  );
+  expect(added).toEqual([]);
+});
+
+it('the usual clusters get offers of every kind', () => {
+  const kinds = usualOffers().map(
+    ({ change }) => `${change.kind}${change.checkQuorum ? ' with CheckQuorum' : ''}`,
+  );
+  expect(new Set(kinds)).toEqual(
+    new Set([
+      'pre-vote',
+      'pre-vote with CheckQuorum',
+      'voter',
+      'voter with CheckQuorum',
+      'no-blocking-writes',
+      'disk',
+    ]),
+  );
+});
+
+it('without its CheckQuorum, each offer that brings it would be stuck with one hub', () => {
+  const added = usualOffers()
+    .filter(({ change }) => change.checkQuorum)
+    .map(({ before, design }) => addedStuckFailures(before, { ...design, checkQuorum: false }));
+  expect(added).toEqual([['one-hub'], ['one-hub'], ['one-hub']]);
+});
+
+it('lease reads without CheckQuorum are stuck with one hub too', () => {
+  const base = experimentIn('--engine simulation --nodes 5 --latency 1');
+  const leased = experimentSchema.parse(SETTINGS.failure.apply('one-hub', base));
+  const experiment = { ...leased, trials: TRIALS, cluster: { ...leased.cluster, leaseReads: true } };
+  expect(outcomeOf(experiment)).toBe('stuck');
+});
