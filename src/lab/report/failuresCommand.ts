@@ -4,6 +4,7 @@ import { formatDistribution, type Distribution } from '../../shared/delays/distr
 import { lossOf, type NamedFile } from '../../shared/delays/linkFiles';
 import { hasLatencyLink } from '../../shared/delays/places';
 import { defaultHeartbeatMs, simulationOf } from '../../shared/experiment/liveSettings';
+import { withTimeouts, type RangeAdvice } from '../../shared/predict/advice';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { flagOf, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { flagWords, longDelaysOf, shellLine } from './measureCommand';
@@ -23,8 +24,15 @@ const AXES = ['failure=all', 'pre-vote=off,on', 'check-quorum=off,on'];
  * Returns the command line that simulates every named failure of a cluster, with and without PreVote and CheckQuorum.
  *
  * @param files the files from which the cluster's delays were read
+ * @param advice its recommended timeouts replace current ones that elect no leader, with which no trial could begin
  */
-export function failuresCommand(cluster: ClusterDescription, files: readonly NamedFile[]): string {
+export function failuresCommand(
+  stated: ClusterDescription,
+  files: readonly NamedFile[],
+  advice: RangeAdvice | null,
+): string {
+  const cluster =
+    advice?.current.outlook.p99DowntimeMs === null ? withTimeouts(stated, advice.recommended) : stated;
   const { down, leader, candidateTimeout, timerNoise, timerQuantumMs, timerPhase } = cluster;
   const simulation = simulationOf(cluster, { down, leader, candidateTimeout });
   const environment = { ...simulation.environment, timerNoise, timerQuantumMs, timerPhase };

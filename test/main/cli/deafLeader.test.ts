@@ -96,3 +96,12 @@ it('many samples that are in no file become a delay with their median and p99', 
     /--latency lognormal:6:0\.2\d+ /,
   );
 });
+
+it.each(['predict', 'advise --no-check-quorum'])(
+  '%s gives the command with the recommended timeouts if the current ones elect no leader',
+  async (command) => {
+    const out = await printed(`${command} --nodes 3 --latency 160`);
+    const [, minMs, maxMs] = /Recommended {2}(\d+)–(\d+) ms/.exec(out)!;
+    expect(flagsIn(out)).toContain(`--election-timeout ${minMs}-${maxMs} `);
+  },
+);

@@ -98,7 +98,7 @@ export function predictionAsText(
       ? [
           lead({ text: `Leader ${failure}`, detail: setting }),
           figureBlocks(prediction, asked),
-          onDeafLeader(asked),
+          onDeafLeader(asked, recommendation),
         ]
       : [
           recommendationLead(
@@ -112,15 +112,15 @@ export function predictionAsText(
             ),
             caveatBlocks(asked),
           ]),
-          onDeafLeader(asked),
+          onDeafLeader(asked, recommendation),
           text(basisOf(prediction, asked, recommendation), 'soft'),
         ],
   ]);
 }
 
 /** The systems that the lab can run have no `rules` here, and their leaders all step down. */
-function onDeafLeader({ cluster, files, system, rules }: Asked): Block[] {
-  if (system === undefined) return deafLeaderBlocks(cluster, failuresCommand(cluster, files));
+function onDeafLeader({ cluster, files, system, rules }: Asked, advice: RangeAdvice | null): Block[] {
+  if (system === undefined) return deafLeaderBlocks(cluster, failuresCommand(cluster, files, advice));
   return text(rules ? deafLeaderOfSystem(system, rules) : null);
 }
 

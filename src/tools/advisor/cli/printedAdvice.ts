@@ -27,7 +27,7 @@ export function adviceAsText(advice: Advice, files: readonly NamedFile[]): strin
     text(
       'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
     ),
-    adviceTrade(advice, failuresCommand(describeAdvised(advice.request), files)),
+    adviceTrade(advice, failuresCommand(describeAdvised(advice.request), files, advice)),
     adviceEvidence(advice),
     assumptionSection({ assumptions: [...advice.assumptions, ...spreadHint(advice)] }),
   ]);
