@@ -169,6 +169,18 @@ describe('a sweep as a file', () => {
     expect(text).not.toContain('trialCapMs');
   });
 
+  it.each([
+    { kind: 'workload', cluster: { clientLoadPerSecond: 20 } },
+    { failure: 'one-hub', cluster: { electionTimeout: '400-800' } },
+  ])('with clients reads back as the same sweep: %j', async (given) => {
+    const text = JSON.stringify({
+      base: { ...given, seed: 3 },
+      axes: [{ parameter: 'nodes', values: '5,7' }],
+    });
+    const sweep = parseSweep(text, 'sweep.yaml');
+    expect(parseSweep(await sweepFile(inputOf(draftOf(sweep))), 'sweep.yaml')).toEqual(sweep);
+  });
+
   it('of any kind, with its conditions, reads back as the same sweep', async () => {
     const sweep = sweepSchema.parse({
       base: {

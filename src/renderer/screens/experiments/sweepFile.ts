@@ -1,3 +1,4 @@
+import { DEFAULT_SETTINGS } from '../../../shared/cluster/settings';
 import { distributionSchema, formatDistribution } from '../../../shared/delays/distribution';
 import { formatPlaces } from '../../../shared/delays/placesText';
 import { IDEAL, type Environment } from '../../../shared/experiment/environment';
@@ -26,6 +27,8 @@ function readable(base: Experiment): object {
   const usual: Readonly<Partial<Record<string, unknown>>> = baseExperimentSchema.parse({
     kind: base.kind,
     engine: base.engine,
+    // A workload is refused without clients.
+    cluster: { ...DEFAULT_SETTINGS, clientLoadPerSecond: 1 },
   });
   const { cluster, environment, engine } = base;
   const others = Object.entries(base).filter(
