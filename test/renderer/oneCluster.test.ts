@@ -75,8 +75,12 @@ describe.each(CLUSTERS)('with %s on Live', (_, settings) => {
   it('every prepared question is a valid sweep with Live’s write time and options', () => {
     const bases = SWEEP_PRESETS.map((preset) => sweepSchema.parse(sweepFor(preset, settings)).base);
     const { persist, preVote, checkQuorum, nodes } = environment;
-    const taken = { environment: { persist }, cluster: { nodes, preVote, checkQuorum } };
-    expect(bases).toMatchObject(SWEEP_PRESETS.map(() => taken));
+    // Leases equal CheckQuorum only after a crash.
+    const taken = bases.map(({ failure }) => ({
+      environment: { persist },
+      cluster: { nodes, preVote, checkQuorum: failure ? settings.checkQuorum : checkQuorum },
+    }));
+    expect(bases).toMatchObject(taken);
   });
 });
 

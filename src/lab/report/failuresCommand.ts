@@ -9,13 +9,10 @@ import type { ClusterDescription } from '../../shared/predict/description';
 import { flagOf, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { flagWords, longDelaysOf, shellLine } from './measureCommand';
 
-/**
- * The settings that the table keeps. It varies PreVote and CheckQuorum, each failure brings its own load, and a
- * simulation refuses lease reads.
- */
+/** The settings that the table keeps. It varies PreVote and CheckQuorum, and each failure brings its own load. */
 const KEPT: readonly SettingId[] = [
   ...(['nodes', 'electionTimeout', 'heartbeat', 'candidateTimeout', 'leader', 'down'] as const),
-  ...(['latency', 'places', 'loss', 'transport', 'blockingWrites'] as const),
+  ...(['latency', 'places', 'loss', 'transport', 'blockingWrites', 'leaseReads'] as const),
   ...(['persist', 'timerNoise', 'timerQuantum', 'timerPhase'] as const),
 ];
 const AXES = ['failure=all', 'pre-vote=off,on', 'check-quorum=off,on'];

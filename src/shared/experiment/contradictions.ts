@@ -62,10 +62,11 @@ export function whyNotFast(
 }
 
 /** Yields errors for load settings that depend on CPU speed, which a simulation does not model. */
-function* realLoadIn({ engine, cluster }: Fields): Generator<Contradiction> {
+function* realLoadIn({ engine, cluster, failure }: Fields): Generator<Contradiction> {
   if (engine !== 'simulation') return;
   for (const field of ['clients', 'valueBytes', 'reads', 'leaseReads', 'keySkew'] as const) {
-    if (!cluster[field]) continue;
+    // A lease also makes followers refuse votes, which decides the outcome of a failure.
+    if (!cluster[field] || (field === 'leaseReads' && failure !== undefined)) continue;
     yield {
       path: ['cluster', field],
       message:

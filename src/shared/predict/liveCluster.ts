@@ -56,24 +56,24 @@ export function loadRemarks(
   ];
 }
 
-/** Replaces Live's load with the one that a command has if none is stated, so that a failure brings its own client. */
+/** Replaces Live's load with the one that a command has if none is stated, so that a failure brings its own client. Leases stay. */
 function withoutOwnLoad(live: WantedCluster): WantedCluster {
   const clientLoadPerSecond = live.system === undefined ? 0 : usualSettings(live.system).clientLoadPerSecond;
-  return { ...live, ...NO_LOAD, clientLoadPerSecond };
+  return { ...live, ...NO_LOAD, leaseReads: live.leaseReads, clientLoadPerSecond };
 }
 
 /** Gives an experiment the live cluster's settings, disk and stalls. The experiment's engine must suit the system. */
 export function withLiveCluster(experiment: Experiment, live: WantedCluster): Experiment {
   const { system, ...settings } = experiment.failure === undefined ? live : withoutOwnLoad(live);
   const { engine, kind, conditions, environment, trialCapMs } = experiment;
-  const isSimulated = engine === 'simulation';
+  const isSimplified = engine === 'simulation' && experiment.failure === undefined;
   // The rate of commands is the subject of a workload, so it is not capped.
   const { clientLoadPerSecond } = settings;
   const rate = kind === 'workload' && clientLoadPerSecond > 0 ? { clientLoadPerSecond } : {};
   const described: Experiment = {
     ...experiment,
     system,
-    ...asExperimentFields(isSimulated ? { ...asPredicted(settings), ...rate } : settings, conditions),
+    ...asExperimentFields(isSimplified ? { ...asPredicted(settings), ...rate } : settings, conditions),
     environment: withJudged(environment, live),
   };
   const timed = withWrite(described, live.persist);

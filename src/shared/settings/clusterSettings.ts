@@ -373,7 +373,7 @@ export const CLUSTER_SETTINGS = {
     flag: { group: 'Load', takes: 'switch' },
     example: 'off,on',
     ...ON_OFF,
-    belongsTo: onRealNodes,
+    belongsTo: (frame) => onRealNodes(frame) || frame.failure !== undefined,
     of: ({ cluster }) => cluster.leaseReads ?? false,
     apply: (leaseReads, experiment) => inLoad(experiment, { leaseReads }),
   }),

@@ -63,7 +63,7 @@ export type SettingId = (typeof SETTING_IDS)[number];
 type Decides = 'timeoutMin' | 'timeoutMax' | SettingId;
 
 /** The experiment fields that determine which settings apply. */
-export type ExperimentFrame = Pick<Experiment, 'engine' | 'kind'>;
+export type ExperimentFrame = Pick<Experiment, 'engine' | 'kind' | 'failure'>;
 
 /** A setting's flag on the command line, which is named after the setting's id. */
 export interface FlagForm {

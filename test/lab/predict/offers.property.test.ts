@@ -93,8 +93,6 @@ it('without its CheckQuorum, each offer that brings it would be stuck with one h
 });
 
 it('lease reads without CheckQuorum are stuck with one hub too', () => {
-  const base = experimentIn('--engine simulation --nodes 5 --latency 1');
-  const leased = experimentSchema.parse(SETTINGS.failure.apply('one-hub', base));
-  const experiment = { ...leased, trials: TRIALS, cluster: { ...leased.cluster, leaseReads: true } };
-  expect(outcomeOf(experiment)).toBe('stuck');
+  const flags = `--engine simulation --nodes 5 --latency 1 --trials ${TRIALS} --failure one-hub --lease-reads`;
+  expect(outcomeOf(experimentIn(flags))).toBe('stuck');
 });

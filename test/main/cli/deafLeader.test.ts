@@ -78,7 +78,8 @@ it.each([
   expect(sweptIn(out)).toEqual(
     withoutVaried(describeExperiment(experimentIn(`--engine simulation ${flags}`))),
   );
-  expect(flagsIn(out)).not.toMatch(/--load|--lease-reads|empirical:\d/);
+  expect(flagsIn(out)).not.toMatch(/--load|empirical:\d/);
+  expect(flagsIn(out)).toContain('--lease-reads');
 });
 
 it.each(['--round-trip 4 --round-trip-p99 20', `--places ${PAIRS} --persist ${FIO}`])(

@@ -70,6 +70,7 @@ const VALUES = {
   electionsPerDay: '3',
   engine: 'processes',
   failIf: 'split>1%',
+  failure: 'leader-deaf',
   fast: null,
   for: 'consul',
   goalP99: '7000',

@@ -30,6 +30,11 @@ describe('the question about failures', () => {
       expect(cell).toMatchObject({ engine: 'simulation', trials: 20, observeMs: 24_000, cluster });
   });
 
+  it('keeps Live’s lease reads, which can block an election, and does not take them for CheckQuorum', () => {
+    const { sweep } = readDraft(formFor({ ...FIRST_SETTINGS, leaseReads: true }));
+    expect(sweep!.base.cluster).toMatchObject({ leaseReads: true, checkQuorum: false });
+  });
+
   it('takes three trials on real nodes', () => {
     const { sweep } = readDraft(withFrame(formFor(FIRST_SETTINGS), { engine: 'processes' }));
     expect(sweep).toMatchObject({ base: { engine: 'processes' }, stop: { trials: 3 } });

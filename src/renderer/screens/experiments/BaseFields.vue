@@ -45,6 +45,9 @@ const hidden = computed(
       ),
     ),
 );
+const hiddenLoad = computed(
+  () => new Set(SETTING_IDS.filter((id) => hidden.value.has(id) || !SETTINGS[id].belongsTo(props.base))),
+);
 const environment = (part: Partial<Environment>) => {
   emit('base', { environment: { ...props.base.environment, ...part } });
 };
@@ -116,7 +119,7 @@ function editLinks(change: Partial<LinkedServers>): void {
       @enter="$event === null && emit('cluster', openLoad(0))"
       @update:model-value="emit('cluster', openLoad($event))"
     />
-    <LoadFields v-if="!simulated" :load="cluster" :without="hidden" @change="emit('cluster', $event)" />
+    <LoadFields :load="cluster" :without="hiddenLoad" @change="emit('cluster', $event)" />
     <NumberField
       :model-value="base.seed"
       label="Seed"

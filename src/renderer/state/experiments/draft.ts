@@ -264,7 +264,7 @@ export function freeParameters(draft: SweepDraft, except?: number): readonly Set
   return SETTING_IDS.filter((id) => {
     const { decides, belongsTo } = SETTINGS[id];
     if (!supports(draft.base.system, id) || decides.some((what) => decided.has(what))) return false;
-    return kinds.some((kind) => belongsTo({ engine: draft.base.engine, kind }));
+    return kinds.some((kind) => belongsTo({ ...draft.base, kind }));
   });
 }
 
@@ -309,7 +309,7 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   for (const id of SETTING_IDS) {
     const { belongsTo, read, apply } = SETTINGS[id];
     // `outage` and `observe` are skipped because applying the kind has already set them.
-    if (id === 'outage' || id === 'observe' || belongsTo({ kind, engine })) continue;
+    if (id === 'outage' || id === 'observe' || belongsTo(base)) continue;
     base = apply(read(DEFAULTS), base);
   }
   base = withNeededClients(base);
@@ -325,11 +325,11 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
 /** Makes a form that an edit gave its first failure a workload, with a failure's own client and its few trials. */
 export function withFittingFailure(before: SweepDraft, after: SweepDraft): SweepDraft {
   const failure = after.base.failure ?? failureOfBase(after.axes.map(({ parameter }) => ({ parameter })));
-  if (failure === undefined)
-    return { ...after, base: before.base.failure ? withNeededClients(after.base) : after.base };
+  if (failure === undefined) return before.base.failure ? withFrame(after, {}) : after;
   if (before.base.failure !== undefined) return after;
   const base = SETTINGS.failure.apply(failure, { ...after.base, observeMs: null });
-  const cluster = { ...base.cluster, ...NO_LOAD, ...(base.system && loadOf(usualSettings(base.system))) };
+  const load = base.system ? loadOf(usualSettings(base.system)) : NO_LOAD;
+  const cluster = { ...base.cluster, ...load, leaseReads: base.cluster.leaseReads };
   const stop = { ...after.stop, trials: FAILURE_TRIALS[base.engine] };
   const axes = after.axes.filter(({ parameter }) => parameter !== 'kind');
   return withFrame({ ...after, base: { ...base, cluster }, axes, stop }, {});
