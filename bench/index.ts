@@ -6,6 +6,7 @@ import { desktop } from './desktop';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
 import { exportTable } from './exportTable';
+import { failureTable } from './failureTable';
 import { manyRuns } from './manyRuns';
 import { fast, fastTraits, fastWindow } from './fast';
 import { fastBias } from './fastBias';
@@ -52,6 +53,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   curves,
   comparison,
   export: exportTable,
+  failures: failureTable,
   'many-runs': manyRuns,
   'fast-bias': fastBias,
   'fast-against-kill': fastAgainstKill,
@@ -72,6 +74,7 @@ const ON_REQUEST = [
   'comparison',
   'improvements-live',
   'export',
+  'failures',
   'many-runs',
   'stability',
   'fast-bias',
