@@ -110,6 +110,15 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
   }
 }
 
+/**
+ * Like `perform`, but a node's new write time also limits its writes in progress, because the user expects a repaired
+ * disk to work at once. A schedule's fault spares those writes, as it does in a simulation.
+ */
+export async function performForUser(cluster: Cluster, action: Action): Promise<void> {
+  await perform(cluster, action);
+  if (action.type === 'slowDisk') cluster.sendDiskDelay(action.node, true);
+}
+
 export function ruledCluster({ servers, members, membership, network }: Cluster): RuledCluster {
   return {
     servers,

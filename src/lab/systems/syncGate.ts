@@ -5,6 +5,7 @@ import { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { messageOf } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
+import { HELD_WRITE_MS } from '../../shared/cluster/failures';
 import { isNone, type Distribution } from '../../shared/delays/distribution';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
@@ -44,6 +45,8 @@ export async function findSyncGate(
   }
 }
 
+const isStalled = (delay: Distribution): boolean => delay.kind === 'fixed' && delay.ms >= HELD_WRITE_MS;
+
 /** Delays the log fsyncs of a process started with a `GateCommand`. The process's other threads keep running. */
 export class SyncGate {
   readonly #channel: Duplex | null;
@@ -63,7 +66,9 @@ export class SyncGate {
     this.setDelay(delay);
   }
 
+  /** Sets the delay of later syncs. If the disk was stalled, the syncs in progress end too. */
   setDelay(delay: Distribution): void {
+    if (isStalled(this.#delay) && !isStalled(delay)) this.#channel?.write('free 0\n');
     this.#delay = delay;
     this.#channel?.write(isNone(delay) ? 'open 0\n' : 'ask 0\n');
   }

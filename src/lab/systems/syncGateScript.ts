@@ -4,7 +4,8 @@
  *
  * Arguments: the suffix of the log files, then the program. Without arguments, the script checks kernel support and
  * prints the interpreter's path. On descriptor 3 it writes the id of each sync of a log file and reads `ID DELAY_MS`.
- * `open 0` lets syncs pass undelayed until `ask 0`. The delaying process exits when that descriptor closes.
+ * `open 0` lets syncs pass undelayed until `ask 0`, and `free 0` ends the delays in progress. The
+ * delaying process exits when that descriptor closes.
  */
 export const SYNC_GATE_SCRIPT = String.raw`
 import ctypes, fcntl, os, select, signal, struct, sys, time
@@ -54,6 +55,8 @@ def serve(listener, suffix):
             for word, ms in map(bytes.split, lines):
                 if word.isdigit():
                     due[int(word)] = began.pop(int(word)) + float(ms) / 1000
+                elif word == b"free":
+                    due = dict.fromkeys(due, 0)
                 else:
                     asks = word == b"ask"
         try:
