@@ -261,8 +261,14 @@ export class Cluster {
       links: this.network.snapshot(),
       leader: this.members.leader,
       term: this.members.term,
-      ...this.#monitor.measurements(this.clock.nowMs()),
+      ...this.#monitor.measurements(this.clock.nowMs(), this.#waitingSinceMs),
     };
+  }
+
+  /** When the oldest unanswered command began to wait, without the time of a freeze or suspension. Null if none waits. */
+  get #waitingSinceMs(): number | null {
+    const { oldestOpenMs } = this.workload;
+    return oldestOpenMs === null || this.#freezes > 0 ? null : Math.max(oldestOpenMs, this.resumedMs);
   }
 
   /** Recent measurements of the delays that this machine adds to messages and writes. */
@@ -437,7 +443,7 @@ export class Cluster {
 
   /**
    * Sends a node its current simulated disk delay, which applies from its next write.
-   * @param hastens whether the delay also limits the writes in progress, as a setting does and a fault does not
+   * @param hastens whether the delay also limits the writes in progress, as a setting does and a scheduled fault does not
    */
   sendDiskDelay(id: NodeId, hastens = false): void {
     this.members.send(id, { type: 'persist', delay: this.disks.delayOf(id), ...(hastens && { hastens }) });

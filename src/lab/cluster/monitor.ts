@@ -2,6 +2,7 @@ import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { Telemetry } from '../../shared/cluster/control/toLab';
 import type { NodeId, Term } from '../../shared/basics/ids';
+import { CommitWaitGauge } from './commitWait';
 import { MachineDelayLog, type DelaySamples } from './machineDelayLog';
 import type { NodeHandle } from './nodeHandle';
 import { SlidingHistogram } from './slidingHistogram';
@@ -19,7 +20,7 @@ const STALLS_STEP_MS = 5_000;
 
 export type Measurements = Pick<
   ClusterSnapshot,
-  'commitsPerSecond' | 'commitLatencyMs' | 'timerLateP99Ms' | 'measured'
+  'commitsPerSecond' | 'commitLatencyMs' | 'commitWait' | 'timerLateP99Ms' | 'measured'
 >;
 
 /** Measures a running cluster: commits, latency, late timers, stalls and the machine's delays. */
@@ -28,6 +29,7 @@ export class Monitor {
   readonly #timerLateMs = new SlidingHistogram(MINUTE_MS, 30);
   readonly #machine = new MachineDelayLog(MINUTE_MS, ELECTIONS_SPAN_MS);
   readonly #commitLatencyMs = new SlidingHistogram(LATENCY_SPAN_MS, 10);
+  readonly #commitWait = new CommitWaitGauge();
   /** Round trips measured while the processes start. Their median is used until later samples exist. */
   readonly #startingRoundTripMs = new SlidingHistogram(Infinity, 1);
   readonly #startingPersistMs = new SlidingHistogram(Infinity, 1);
@@ -114,14 +116,17 @@ export class Monitor {
 
   acknowledged(atMs: number, latencyMs: number): void {
     this.#commitLatencyMs.add(atMs, latencyMs);
+    this.#commitWait.acknowledged(atMs, latencyMs);
   }
 
-  measurements(nowMs: number): Measurements {
+  /** @param waitingSinceMs when the oldest unanswered command was issued, if there is one */
+  measurements(nowMs: number, waitingSinceMs: number | null = null): Measurements {
     const p50 = this.#commitLatencyMs.quantile(0.5, nowMs);
     const p99 = this.#commitLatencyMs.quantile(0.99, nowMs);
     return {
       commitsPerSecond: this.#commitsPerSecond(nowMs),
       commitLatencyMs: p50 === null || p99 === null ? null : { p50, p99 },
+      commitWait: this.#commitWait.read(nowMs, waitingSinceMs),
       timerLateP99Ms: this.#timerLateMs.quantile(0.99, nowMs),
       measured: {
         ...this.#withStarting(this.#machine.medians(nowMs), nowMs),

@@ -2,6 +2,7 @@ import type { MachineDelays } from '../delays/machineDelays';
 import type { NodeStatus } from './control/toLab';
 import type { Distribution } from '../delays/distribution';
 import type { NodeId } from '../basics/ids';
+import type { FailureName, FailureRoles } from './failures';
 import type { LinkConditions } from './linkConditions';
 import type { ClusterSettings } from './settings';
 import type { Strain } from './strain';
@@ -32,6 +33,19 @@ export interface LinkSnapshot {
   readonly conditions: LinkConditions | null;
 }
 
+/** A named failure, with the nodes that had its roles when it began. */
+export interface PlayedFailure extends Omit<FailureRoles, 'nodes'> {
+  readonly name: FailureName;
+}
+
+/** How long clients wait for a commit at one moment. */
+export interface CommitWait {
+  /** The median latency of the newest acknowledged commands, or null during an outage. */
+  readonly medianMs: number | null;
+  /** The longest of those latencies, or the age of the oldest waiting command if that is longer. */
+  readonly longestMs: number;
+}
+
 export interface ClusterSnapshot {
   /** Settings for an equivalent cluster: `nodes` counts the voters, and `places` lists their sites in id order. */
   readonly settings: ClusterSettings;
@@ -46,11 +60,15 @@ export interface ClusterSnapshot {
   readonly strain?: Strain;
   readonly nodes: readonly NodeSnapshot[];
   readonly links: readonly LinkSnapshot[];
+  /** The named failures that the user has played and not undone, oldest first. */
+  readonly failures?: readonly PlayedFailure[];
   readonly leader: NodeId | null;
   readonly term: number;
   readonly commitsPerSecond: number;
   /** Commit latency of the client load over the last few seconds, or null if no command was acknowledged. */
   readonly commitLatencyMs: { readonly p50: number; readonly p99: number } | null;
+  /** Null if no command waits, and none was acknowledged in the last few seconds. */
+  readonly commitWait: CommitWait | null;
   /** The p99 lateness of timers over the last minute, excluding start-up and pauses. Null without samples. */
   readonly timerLateP99Ms: number | null;
   readonly measured: MeasuredDelays;

@@ -618,6 +618,19 @@ describe('clients', () => {
     expect(cluster.snapshot().commitLatencyMs).toBeNull();
   });
 
+  it('an unanswered command shows as a rising wait, but not for the time of a freeze', async () => {
+    await startWithLeader({ clientLoadPerSecond: 100 });
+    nodes.answers = false;
+    await vi.advanceTimersByTimeAsync(3000);
+    expect(cluster.snapshot().commitWait?.longestMs).toBeCloseTo(3000, -2);
+    await cluster.frozenDuring(async () => {
+      await vi.advanceTimersByTimeAsync(10_000);
+      expect(cluster.snapshot().commitWait).toBeNull();
+    });
+    await vi.advanceTimersByTimeAsync(500);
+    expect(cluster.snapshot().commitWait?.longestMs).toBeCloseTo(500, -2);
+  });
+
   it('a command reaches the leader although a node names one that has been removed', async () => {
     await startWithLeader();
     nodes.answers = false;

@@ -201,3 +201,24 @@ it('shows a slowed cluster in its own time, and the live cluster before it in re
     'a separate, measured cluster, in 4× slow motion: last 6 s of 8',
   );
 });
+
+describe('the commit latency', () => {
+  function inOutage(): Scene {
+    const script = new Script().until(1000);
+    const commitLatencyMs = { p50: 30, p99: 40 };
+    script.cluster = { ...script.cluster, commitLatencyMs, commitWait: { medianMs: null, longestMs: 2500 } };
+    return script.until(2000).scene({ commitMode: 'latency' });
+  }
+
+  it('names its two lines, and its axis reaches the wait of an outage', () => {
+    expect(words(inOutage())).toEqual(expect.arrayContaining(['median', 'longest wait', '2000']));
+  });
+
+  it('keeps p50 and p99 in its CSV, beside the wait', () => {
+    const values = historyChart(inOutage())
+      .data()
+      .rows.map((row) => row.join());
+    for (const line of [/p50,,,30,/, /p99,,,40,/, /longest wait,,,2500,/])
+      expect(values).toContainEqual(expect.stringMatching(line));
+  });
+});

@@ -80,11 +80,12 @@ function withEvents(known: readonly LabEvent[], told: readonly LabEvent[]): read
  */
 function withOldFigures(known: ClusterSnapshot | null, told: ClusterSnapshot | null): ClusterSnapshot | null {
   if (known === null || told === null) return told;
-  const { commitsPerSecond, commitLatencyMs, timerLateP99Ms, measured } = known;
+  const { commitsPerSecond, commitLatencyMs, commitWait, timerLateP99Ms, measured } = known;
   return {
     ...told,
     commitsPerSecond,
     commitLatencyMs: told.commitLatencyMs === null ? null : commitLatencyMs,
+    commitWait,
     timerLateP99Ms,
     measured,
     nodes: told.nodes.map((node, i) => withOldNodeFigures(known.nodes[i], node)),

@@ -33,9 +33,22 @@ export interface NodeRecord extends NodeSeries {
   readonly lane: LaneLog;
 }
 
-/** Values of the whole cluster. `p50Ms` and `p99Ms` are commit latencies; one in `traceEvery` messages was traced. */
+/**
+ * Values of the whole cluster. `p50Ms` and `p99Ms` are the snapshot's `commitLatencyMs`, and `medianMs` and `longestMs` its
+ * `commitWait`. One in `traceEvery` messages was traced.
+ */
 type ClusterSeries = Readonly<
-  Record<'highestCommit' | 'commitsPerSecond' | 'p50Ms' | 'p99Ms' | 'slowdown' | 'traceEvery', Series>
+  Record<
+    | 'highestCommit'
+    | 'commitsPerSecond'
+    | 'p50Ms'
+    | 'p99Ms'
+    | 'medianMs'
+    | 'longestMs'
+    | 'slowdown'
+    | 'traceEvery',
+    Series
+  >
 >;
 
 function clusterSeries(make: (name: keyof ClusterSeries) => Series): ClusterSeries {
@@ -44,6 +57,8 @@ function clusterSeries(make: (name: keyof ClusterSeries) => Series): ClusterSeri
     commitsPerSecond: make('commitsPerSecond'),
     p50Ms: make('p50Ms'),
     p99Ms: make('p99Ms'),
+    medianMs: make('medianMs'),
+    longestMs: make('longestMs'),
     slowdown: make('slowdown'),
     traceEvery: make('traceEvery'),
   };
@@ -121,12 +136,14 @@ export class Section {
       lane.note(nowMs, null);
       for (const series of [term, commit]) series.pause(nowMs);
     }
-    const { highestCommit, commitsPerSecond, p50Ms, p99Ms, slowdown } = this.series;
+    const { highestCommit, commitsPerSecond, p50Ms, p99Ms, medianMs, longestMs, slowdown } = this.series;
     const commits = cluster.nodes.map(({ commitIndex }) => commitIndex);
     highestCommit.change(nowMs, Math.max(highestCommit.lastValue ?? 0, ...commits));
     commitsPerSecond.change(nowMs, cluster.commitsPerSecond);
     p50Ms.change(nowMs, cluster.commitLatencyMs?.p50 ?? NaN);
     p99Ms.change(nowMs, cluster.commitLatencyMs?.p99 ?? NaN);
+    medianMs.change(nowMs, cluster.commitWait?.medianMs ?? NaN);
+    longestMs.change(nowMs, cluster.commitWait?.longestMs ?? NaN);
     slowdown.change(nowMs, cluster.slowdown);
 
     const keptFromMs = nowMs - (this.measured === null ? SHOWN_MS : MEASURED_SHOWN_MS) - SPARE_MS;

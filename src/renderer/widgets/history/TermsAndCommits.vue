@@ -146,7 +146,13 @@ function open(index: number): void {
       <span v-if="reading !== null" class="truncate soft">{{ reading }}</span>
       <ul v-else class="about">
         <template v-if="enlarged || projected || hasOwnLoad">
-          <li v-for="(figure, i) in throughput" :key="i" title="Commit rate and latency">{{ figure }}</li>
+          <li
+            v-for="(figure, i) in throughput"
+            :key="i"
+            title="Commit rate and latency of the last few seconds"
+          >
+            {{ figure }}
+          </li>
         </template>
         <template v-if="enlarged || projected || view.legendShown || lab.isStudied">
           <li><i class="outage"></i>no leader: click for messages</li>

@@ -15,21 +15,32 @@ export const COMMIT_MODES = {
   latency: { ofNodes: false, label: 'commit latency, ms', column: 'commit_latency_ms', leastSpan: 0.1 },
 } as const satisfies Record<CommitMode, object>;
 
+/** The lines of the mode `latency`. */
+export const WAIT_LINES = [
+  { name: 'median', of: 'medianMs', look: {} },
+  { name: 'longest wait', of: 'longestMs', look: { dash: [5, 3] } },
+] as const;
+
 const LAG_SAMPLES = 240;
 
-/** Returns the lines of a stretch in drawing order. Their x values are seconds relative to the stretch's end. */
-export function commitLines(mode: CommitMode, stretch: Stretch): readonly TimeLine[] {
-  const { nodes, series } = stretch.section;
-  const line = (name: string, values: Series): TimeLine => ({
+function lineOf(name: string, values: Series, stretch: Stretch): TimeLine {
+  return {
     kind: 'line',
     name,
     colour: 'accent',
     points: pointsOf(values, stretch),
     stepped: true,
     width: 1.5,
-  });
+  };
+}
+
+/** Returns the lines of a stretch in drawing order. Their x values are seconds relative to the stretch's end. */
+export function commitLines(mode: CommitMode, stretch: Stretch): readonly TimeLine[] {
+  const { nodes, series } = stretch.section;
+  const line = (name: string, values: Series): TimeLine => lineOf(name, values, stretch);
   if (mode === 'rate') return [line('cluster', series.commitsPerSecond)];
-  if (mode === 'latency') return [line('p50', series.p50Ms), { ...line('p99', series.p99Ms), dash: [5, 3] }];
+  if (mode === 'latency')
+    return WAIT_LINES.map(({ name, of, look }) => ({ ...line(name, series[of]), ...look }));
   const lag = mode === 'lag' ? lagOf(nodes, stretch.fromMs, stretch.toMs, LAG_SAMPLES) : null;
   const ofNodes = [...nodes].map(([id, { commit }]) => ({
     ...line(nodeLetter(id), commit),
@@ -38,6 +49,13 @@ export function commitLines(mode: CommitMode, stretch: Stretch): readonly TimeLi
   }));
   // The highest index covers the lines of the nodes that keep up, so that only those that lag stand out.
   return lag ? ofNodes : [...ofNodes, { ...line('highest', series.highestCommit), colour: 'ink', width: 2 }];
+}
+
+/** Returns the lines of the CSV. For latency, those include the quantiles of the last five seconds, which are not drawn. */
+export function exportedLines(mode: CommitMode, stretch: Stretch): readonly TimeLine[] {
+  const { p50Ms, p99Ms } = stretch.section.series;
+  const quantiles = mode === 'latency' ? [lineOf('p50', p50Ms, stretch), lineOf('p99', p99Ms, stretch)] : [];
+  return [...quantiles, ...commitLines(mode, stretch)];
 }
 
 /**

@@ -10,7 +10,7 @@ import { NO_FAULTS, testedOnLive } from '../../../shared/pools/setup';
 import { FAULT_PATHS } from '../../../shared/settings/columns';
 import { testedRows } from '../../../shared/figures/testedRows';
 import { bandWords, ROLE_NAMES } from './bandWords';
-import { COMMIT_MODES, commitLines } from './commitLines';
+import { COMMIT_MODES, exportedLines } from './commitLines';
 import { historySvg } from './historySvg';
 import type { Outage } from '../../state/cluster/outages';
 import { withCsvMarker } from './markWords';
@@ -78,7 +78,7 @@ function dataOf({ episodes, commitMode }: Scene): ChartData {
         atMs,
         cells: [null, null, null, null, words],
       })),
-      ...commitLines(commitMode, episode).flatMap(({ name = '', points }) =>
+      ...exportedLines(commitMode, episode).flatMap(({ name = '', points }) =>
         points.map(({ x, y }) => ({
           atMs: toMs + x * 1000,
           cells: [name, null, null, Number.isNaN(y) ? null : y, null],

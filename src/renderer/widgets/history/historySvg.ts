@@ -5,9 +5,10 @@ import { text } from '../../../shared/figures/text';
 import { count, threeDigits } from '../../basics/format';
 import { TERM_AXIS } from '../charts/wonTerms';
 import { annotationsOf, partsOf, type Note } from './annotations';
-import { COMMIT_MODES, commitLines } from './commitLines';
+import { COMMIT_MODES, commitLines, WAIT_LINES } from './commitLines';
 import { haloed } from './halo';
 import { textWidth, type Interval, type PlacedLabel } from './labels';
+import { keySvg } from './keySvg';
 import { lagSvg } from './lagSvg';
 import { lanesSvg } from './lanesSvg';
 import { layoutOf, type Layout } from './layout';
@@ -59,12 +60,12 @@ export function historySvg(scene: Scene, width: number, height: number): History
   const { bottom } = layout.commits;
   const pieces = piecesOf(episodes, left, right);
 
-  const notes = annotationsOf(
-    pieces,
-    scene,
-    { left, right },
-    { left, right: left + textWidth(label) * 1.04 },
+  const key = keySvg(
+    commitMode === 'latency' ? WAIT_LINES : [],
+    left + textWidth(label) * 1.04,
+    layout.rows.between,
   );
+  const notes = annotationsOf(pieces, scene, { left, right }, { left, right: key.right });
   const shades = pieces.flatMap((piece) =>
     piece.outages.map((outage): Shade => {
       const start = piece.x(outage.fromMs);
@@ -115,7 +116,7 @@ export function historySvg(scene: Scene, width: number, height: number): History
     upper.over,
     lagging.flatMap((piece) => lagSvg(piece, commits.axis, layout.commits)),
     linesSvg(commits, pieces, layout.commits),
-    [haloed(text(label, left, layout.rows.between, { weight: 600 }))],
+    [haloed(text(label, left, layout.rows.between, { weight: 600 })), ...key.body],
     rowSvg(notes.above, layout.rows.above),
     rowSvg(notes.between, layout.rows.between).map(haloed),
     rowSvg(notes.below, layout.rows.below),

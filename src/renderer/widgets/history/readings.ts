@@ -3,6 +3,7 @@ import { count, duration, UNKNOWN } from '../../basics/format';
 import type { NodeSeries, Section } from '../../state/cluster/section';
 import type { CommitMode } from '../../state/view/viewStore';
 import type { Band } from '../../state/cluster/bands';
+import { WAIT_LINES } from './commitLines';
 import type { Episode } from './scene';
 
 /** Returns a node's band at a time, or undefined if the node was no member then. */
@@ -24,7 +25,7 @@ export function commitsAt({ nodes, series }: Section, mode: CommitMode, atMs: nu
       return rate === null ? UNKNOWN : count(rate);
     }
     case 'latency':
-      return `p50 ${duration(series.p50Ms.at(atMs))}, p99 ${duration(series.p99Ms.at(atMs))}`;
+      return WAIT_LINES.map(({ name, of }) => `${name} ${duration(series[of].at(atMs))}`).join(', ');
   }
 }
 
