@@ -5,7 +5,8 @@ import { pauseUnavailable } from '../lab/cluster/pauseGuard';
 import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
 import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
-import { perform } from '../lab/faults/actions';
+import { performForUser } from '../lab/faults/actions';
+import { performFailureStep } from '../lab/faults/failureActions';
 import {
   caveats,
   curve,
@@ -165,7 +166,11 @@ export function labBackend({
     },
     act(cluster, action) {
       cluster.guard.resume();
-      return perform(cluster, action);
+      return performForUser(cluster, action);
+    },
+    performFailureStep(cluster, ...step) {
+      cluster.guard.resume();
+      return performFailureStep(cluster, ...step);
     },
     command(cluster, command) {
       cluster.guard.resume();

@@ -1,6 +1,7 @@
 import { LabError, messageOf } from '../shared/basics/errors';
 import type { Action } from '../shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientCommand';
+import type { FailureName } from '../shared/cluster/failures';
 import type { EntryHolders } from '../shared/cluster/logView';
 import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
 import type { StorageCall } from '../shared/contract/storageCalls';
@@ -56,6 +57,7 @@ type LiveCalls = Pick<
   | 'stopCluster'
   | 'retune'
   | 'act'
+  | 'playFailure'
   | 'manualElections'
   | 'safetyReport'
   | 'command'
@@ -187,6 +189,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       stopCluster: () => this.stopCluster(),
       retune: (change) => this.retune(change),
       act: (action) => this.act(action),
+      playFailure: (name) => this.playFailure(name),
       manualElections: () => this.manualElections(),
       safetyReport: () => this.safetyReport(),
       command: (command) => this.command(command),
@@ -292,9 +295,15 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.jobs.requireCluster('disturb the cluster');
     if (this.scenarioState !== null) await this.scenario?.beforeAction(action);
     const nodes = this.live.cluster?.snapshot().nodes.length;
-    await this.live.change((cluster) => this.backend.act(cluster, action));
+    await this.live.act(action);
     if (action.type === 'nodeTimeout' || this.live.cluster?.snapshot().nodes.length !== nodes)
       this.rememberCluster();
+  }
+
+  async playFailure(name: FailureName): Promise<void> {
+    this.jobs.requireCluster('disturb the cluster');
+    if (this.scenarioState !== null) await this.scenario?.beforeAction(null);
+    await this.live.playFailure(name);
   }
 
   async manualElections(): Promise<ManualElections['list']> {
@@ -351,7 +360,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     const { cluster, measured } = this.live;
     const nowMs = monotonicMs();
     const followed = measured.followed(nowMs);
-    const snapshot = cluster?.snapshot() ?? null;
+    const snapshot = this.live.snapshot();
     this.lastLed.observe(this.jobs.isMeasuring || this.scenarioState !== null ? null : snapshot, nowMs);
     return {
       nowMs,

@@ -1,6 +1,13 @@
 import { kindOf } from '../../src/node/transport/outbound';
 import type { Action } from '../../src/shared/cluster/action';
-import type { ClusterSnapshot, LinkSnapshot, NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
+import type {
+  ClusterSnapshot,
+  LinkSnapshot,
+  NodeSnapshot,
+  PlayedFailure,
+} from '../../src/shared/cluster/clusterSnapshot';
+import { FAILURES, type FailureName } from '../../src/shared/cluster/failures';
+import { playableFailure } from '../../src/shared/contract/playedFailures';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import type { StampedFact } from '../../src/shared/cluster/facts';
 import type { MessageTrace } from '../../src/shared/cluster/control/toLab';
@@ -45,6 +52,7 @@ export class FakeCluster {
   readonly #cut = new Set<string>();
   readonly #conditions = new Map<string, LinkConditions>();
   #inFlight: { readonly atMs: number; readonly message: Message }[] = [];
+  #failures: PlayedFailure[] = [];
   #sequence = 0;
   #pid = 4710;
   #proposals = 0;
@@ -113,6 +121,8 @@ export class FakeCluster {
       system: this.system,
       nodes: this.#nodes.filter(({ id }) => !this.#removed.has(id)).map((node) => this.#snapshotOf(node)),
       links: this.#links(),
+      failures: this.#failures,
+      commitWait: null,
       leader: leader?.id ?? null,
       term: this.term,
       commitsPerSecond: first === undefined || spanMs < 200 ? 0 : ((commit - first.commit) / spanMs) * 1000,
@@ -165,6 +175,15 @@ export class FakeCluster {
         ? `election timeout is now ${min}–${max} ms`
         : `retuned: heartbeat ${this.settings.heartbeatMs} ms, link delay ${formatDistribution(latency)} ms`;
     this.tell('retune', null, text, 'retune');
+  }
+
+  /** Takes only the first step of a failure. */
+  playFailure(name: FailureName): void {
+    const failure = playableFailure(name, this.snapshot());
+    if ('problem' in failure) throw new Error(failure.problem);
+    const nodes = this.#nodes.map(({ id }) => id);
+    for (const action of FAILURES[name].steps[0].actions({ ...failure, nodes })) this.act(action);
+    this.#failures = [failure];
   }
 
   act(action: Action): void {

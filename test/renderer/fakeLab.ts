@@ -4,6 +4,7 @@ import { FIGURE_16_LINES } from '../../src/shared/reference/figure16';
 import type { Advice, AdviceRequest } from '../../src/shared/predict/advice';
 import type { Action } from '../../src/shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../../src/shared/cluster/clientCommand';
+import type { FailureName } from '../../src/shared/cluster/failures';
 import type { EntryHolders, LogRange } from '../../src/shared/cluster/logView';
 import type { Hello, LabApi, LabFrame } from '../../src/shared/contract/contract';
 import type { MeasurementProgress, MeasurementRequest } from '../../src/shared/contract/measurement';
@@ -378,6 +379,13 @@ export class FakeLab implements LabApi {
     this.calls.push({ name: 'act', argument: action });
     return Promise.resolve().then(() => {
       this.cluster?.act(action);
+    });
+  }
+
+  playFailure(name: FailureName): Promise<void> {
+    this.calls.push({ name: 'playFailure', argument: name });
+    return Promise.resolve().then(() => {
+      this.cluster?.playFailure(name);
     });
   }
 

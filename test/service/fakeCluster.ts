@@ -78,6 +78,7 @@ export class FakeCluster implements LiveCluster {
       term: 1,
       commitsPerSecond: 0,
       commitLatencyMs: null,
+      commitWait: null,
       slowdown: 1,
       timerLateP99Ms: null,
       measured: { roundTripMs: 30, persistMs: 1, roundTripP99Ms: 32, persistP99Ms: 4 },
@@ -176,6 +177,10 @@ export class FakeBackend implements LabBackend<FakeCluster> {
 
   act(cluster: FakeCluster, action: Action): Promise<void> {
     return cluster.act(action);
+  }
+
+  performFailureStep(): Promise<void> {
+    return Promise.reject(new Error('not here'));
   }
 
   command(): Promise<CommandOutcome> {

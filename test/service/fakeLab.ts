@@ -42,6 +42,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.resolve();
   }
 
+  async playFailure(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async preferences(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

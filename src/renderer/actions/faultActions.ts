@@ -15,20 +15,23 @@ import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
+/** Returns a function that says why no fault can be injected now, or returns null. */
+export function useNoFaults(): () => string | null {
+  const lab = useLabStore();
+  const measurement = useMeasurementStore();
+  return () => {
+    if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
+    if (lab.running === null) return lab.whyNoCluster;
+    return measurement.running ? 'Faults cannot be injected while a measurement is running.' : null;
+  };
+}
+
 /** Returns the cluster-wide fault actions. Actions on a single node or link are in that item's own menu. */
 export function faultActions() {
   const lab = useLabStore();
   const view = useViewStore();
-  const measurement = useMeasurementStore();
 
-  const noCluster = (): string | null =>
-    lab.connection.kind !== 'connected'
-      ? 'The lab is not connected.'
-      : lab.running === null
-        ? lab.whyNoCluster
-        : null;
-  const noFaults = (): string | null =>
-    noCluster() ?? (measurement.running ? 'Faults cannot be injected while a measurement is running.' : null);
+  const noFaults = useNoFaults();
   const noLeader = (): string | null =>
     noFaults() ?? (lab.running?.leader === null ? 'There is no leader right now.' : null);
   const anyCrashed = (): boolean => lab.running?.nodes.some((node) => node.process === 'crashed') ?? false;

@@ -11,13 +11,16 @@ import {
 } from 'reka-ui';
 import { computed, ref, watch } from 'vue';
 import { keyCap, type LabAction } from '../actions/action';
+import { failureActions } from '../actions/failureActions';
 import { useActions } from '../actions/useActions';
 import { matching } from './matching';
 import { useViewStore } from '../state/view/viewStore';
 import DialogFrame from '../widgets/ui/DialogFrame.vue';
 
 const view = useViewStore();
-const actions = Object.values(useActions()).filter((action) => action.id !== 'commandPalette');
+const actions = [...Object.values(useActions()), ...failureActions()].filter(
+  (action) => action.id !== 'commandPalette',
+);
 const wanted = ref('');
 const found = computed(() => matching(wanted.value, actions));
 

@@ -1,9 +1,12 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import type { Action } from '../../shared/cluster/action';
+import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import type { FailureName } from '../../shared/cluster/failures';
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
 import { actionsFor } from '../../shared/experiment/conditionActions';
 import { ownConditionsOf } from '../../shared/experiment/ownConditions';
+import { LiveFailures, type PerformStep } from './liveFailures';
 import type { ManualElections } from './manualElections';
 import { MeasuredClusters } from './measuredClusters';
 import { WatchedCluster, type LiveCluster, type StartedCluster } from './liveCluster';
@@ -18,6 +21,7 @@ export interface ClusterBackend<C> {
   prepareCluster(wanted: WantedCluster): Promise<() => Promise<StartedCluster<C>>>;
   /** Performs a user's action on the cluster. @throws LabError if the action is not possible in the current state */
   act(cluster: C, action: Action): Promise<void>;
+  performFailureStep(cluster: C, ...step: Parameters<PerformStep>): Promise<void>;
 }
 
 /** The user's cluster, as far as a new one can take it over. */
@@ -32,6 +36,7 @@ const nothingToGiveBack = (): Promise<void> => Promise.resolve();
 export class ClusterHost<C extends LiveCluster> {
   readonly measured: MeasuredClusters;
   private current: WatchedCluster<C> | null = null;
+  private failures: LiveFailures | null = null;
   /** While a scenario's cluster is live, the cluster it replaced (`usual` is null if none); else null. */
   private before: { readonly usual: UsualCluster | null } | null = null;
   private readonly queue = new SerialQueue();
@@ -49,6 +54,13 @@ export class ClusterHost<C extends LiveCluster> {
 
   get cluster(): C | null {
     return this.current?.cluster ?? null;
+  }
+
+  /** Returns the live cluster's snapshot with its named failures, or null if there is no cluster. */
+  snapshot(): ClusterSnapshot | null {
+    const snapshot = this.cluster?.snapshot() ?? null;
+    const failures = this.failures?.played ?? [];
+    return snapshot === null || failures.length === 0 ? snapshot : { ...snapshot, failures };
   }
 
   get isStarting(): boolean {
@@ -83,6 +95,25 @@ export class ClusterHost<C extends LiveCluster> {
     }
   }
 
+  /** Performs a user's action. @throws LabError if there is no live cluster, or the action is impossible now */
+  async act(action: Action): Promise<void> {
+    await this.change((cluster) => this.backend.act(cluster, action));
+    this.failures?.forgetUndone();
+  }
+
+  /** @throws LabError if there is no live cluster, or it cannot have the failure now */
+  async playFailure(name: FailureName): Promise<void> {
+    await this.change(async () => this.failures?.play(name));
+  }
+
+  /**
+   * Takes the later steps of named failures at once. Call it before the faults are measured or noted for another
+   * cluster, which would keep a follower isolated for good.
+   */
+  settleFailures(): void {
+    this.failures?.skipWaits();
+  }
+
   get changing(): boolean {
     return this.changes.size > 0;
   }
@@ -99,6 +130,7 @@ export class ClusterHost<C extends LiveCluster> {
 
   /** Replaces the live cluster with a scenario's cluster, remembering the previous one for `endScenario`. */
   async launchForScenario(start: () => Promise<StartedCluster<C>>): Promise<void> {
+    this.settleFailures();
     await this.countAsStart(() => this.replace(start, { usual: this.usual }));
   }
 
@@ -154,6 +186,13 @@ export class ClusterHost<C extends LiveCluster> {
             this.windows.addFact(fact);
           },
         });
+        this.failures = new LiveFailures(
+          started.cluster,
+          (...step) => this.backend.performFailureStep(started.cluster, ...step),
+          (error) => {
+            this.windows.note(messageOf(error), 'warning');
+          },
+        );
       } catch (error) {
         this.windows.note(messageOf(error), 'warning');
         throw error;
@@ -194,6 +233,7 @@ export class ClusterHost<C extends LiveCluster> {
     // Wait for any start in progress, so that the starting cluster is stopped too.
     await this.queue.drained();
     if (this.cluster === null) return nothingToGiveBack;
+    this.settleFailures();
     const { usual } = this;
     this.windows.note(
       `The live cluster stops because ${processes} need the whole machine; it restarts afterwards`,
@@ -206,6 +246,8 @@ export class ClusterHost<C extends LiveCluster> {
     const ending = this.current;
     this.current = null;
     this.before = null;
+    this.failures?.stop();
+    this.failures = null;
     await ending?.stop();
     this.elections.reset();
   }

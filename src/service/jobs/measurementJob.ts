@@ -199,6 +199,7 @@ export class MeasurementJob<C extends LiveCluster> {
     signal: AbortSignal,
     isOnCopies: boolean,
   ): Promise<{ readonly cluster: C; readonly snapshot: ClusterSnapshot }> {
+    this.live.settleFailures();
     if (this.live.changing) {
       this.windows.note(
         'The measurement will start when the cluster has finished its last change',

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { actionSchema } from '../cluster/action';
+import { failureNameSchema } from '../cluster/failures';
 import { clientCommandSchema, type CommandOutcome } from '../cluster/clientCommand';
 import { logRangeSchema, type EntryHolders } from '../cluster/logView';
 import type { ManualElection } from '../cluster/manualElection';
@@ -157,6 +158,8 @@ export const CALLS = {
   /** Changes the running cluster without a restart. */
   retune: call(retuneSchema),
   act: call(actionSchema),
+  /** Begins a named failure with the present leader. The lab times its later steps, and `act` undoes it. */
+  playFailure: call(failureNameSchema),
   /** Returns the most recent elections that user actions have caused, oldest first. */
   manualElections: call().answers<readonly ManualElection[]>(),
   /** Returns the live cluster's safety checks and violations, or null if no cluster is running. */

@@ -1,6 +1,8 @@
-import { expect, it } from 'vitest';
-import { faultsAsSentence } from '../../../src/renderer/screens/live/faultSentence';
+import { describe, expect, it } from 'vitest';
+import { faultsAsSentence, namedFailures } from '../../../src/renderer/screens/live/faultSentence';
 import { partitionInWords } from '../../../src/shared/cluster/partition';
+import { faultsOfFailure } from '../../../src/shared/contract/playedFailures';
+import type { OwnConditions } from '../../../src/shared/experiment/ownConditions';
 import { faultsInWords } from '../../../src/shared/experiment/faultWords';
 import { NO_FAULTS } from '../../../src/shared/pools/setup';
 import { actionInWords } from '../../../src/tools/scenarios/words';
@@ -50,4 +52,30 @@ it('a removed node belongs to no side', () => {
   expect(faultsInWords({ ...NO_FAULTS, links: cuts('AC DE'), down: [5] }, idsOf('ACDE'))).toBe(
     'partition AC / DE, E down',
   );
+});
+
+describe('a played failure', () => {
+  const deaf = { name: 'leader-deaf', leader: 1, follower: 2 } as const;
+  const deafness = faultsOfFailure(deaf, NODES);
+  const named = (own: OwnConditions, leader: number | null = 1) =>
+    namedFailures(own, NODES, { failures: [deaf], leader });
+
+  it('is named in place of its cuts, beside faults of another kind', () => {
+    expect(named({ ...deafness, down: [5] })).toEqual({
+      sentences: ['Deaf leader: A sends but receives nothing.'],
+      others: { ...NO_FAULTS, down: [5] },
+    });
+  });
+
+  it.each([3, null])('says that its leader is deposed once the leader is %s', (leader) => {
+    expect(named(deafness, leader).sentences).toEqual(['Deaf ex-leader: A sends but receives nothing.']);
+  });
+
+  it.each([
+    ['further cuts', cuts('A BCDE')],
+    ['as many other cuts', faultsOfFailure({ ...deaf, leader: 3 }, NODES).links],
+  ])('is not named with %s, which belie its words', (_, links) => {
+    const own = { ...NO_FAULTS, links };
+    expect(named(own)).toEqual({ sentences: [], others: own });
+  });
 });
