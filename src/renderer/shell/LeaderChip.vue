@@ -5,6 +5,7 @@ import { nodeLetter } from '../../shared/basics/ids';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { STRAIN_REMARKS } from '../../shared/cluster/remarks';
 import { repairAdvice } from '../state/cluster/repairAdvice';
+import { stuckLeaderInWords, stuckLeaderOf } from '../state/cluster/stuckLeader';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { colourToken } from '../widgets/ui/colours';
 import UiTip from '../widgets/ui/UiTip.vue';
@@ -19,6 +20,7 @@ const TIPS = {
   noMajority: 'Nothing commits until a majority of the voters are running and can reach each other.',
 };
 const status = computed(() => leaderStatus(props.cluster));
+const stuck = computed(() => stuckLeaderOf(props.cluster));
 const tip = computed(() => {
   const { kind } = status.value;
   if (kind !== 'noMajority' || measurement.repairable === null) return TIPS[kind];
@@ -35,6 +37,12 @@ const tip = computed(() => {
   <UiTip v-if="cluster.strain === 'halted'" :text="STRAIN_REMARKS.halted.text">
     <span class="leadership pill noMajority"
       ><TriangleAlert :size="13" aria-hidden="true" />Halted: too much for this computer</span
+    >
+  </UiTip>
+  <UiTip v-else-if="stuck !== null && stuck.state !== 'stepsDown'" :text="stuckLeaderInWords(stuck)">
+    <span class="leadership pill noMajority"
+      ><TriangleAlert :size="13" aria-hidden="true" />Stuck: leader {{ nodeLetter(stuck.leader) }} cannot
+      commit</span
     >
   </UiTip>
   <UiTip v-else :text="tip">

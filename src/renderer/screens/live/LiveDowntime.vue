@@ -115,7 +115,10 @@ const invitation = computed(() => {
   }
   const hasChart = predictedMs.value.length > 0 || overlay.value.rivals.length > 0;
   if (hasChart || measurement.running) return '';
-  if (tuning.unsurvivable !== null) return 'A crash would leave no leader.';
+  if (tuning.unsurvivable !== null)
+    return tuning.stuck === null
+      ? 'A crash would leave no leader.'
+      : 'While nothing commits, there is no failover to time.';
   if (prediction.whyNoLeader !== null) return 'Without a lasting leader, there is no failover to time.';
   return (
     (lab.running && tuning.unmeasurable) ??

@@ -91,10 +91,11 @@ export const usePredictionStore = defineStore('prediction', () => {
   );
 
   function predictionOf(setup: Setup, measured: Pool | null, known: Prediction | undefined): Predicted {
+    const isStuck = tuning.stuck !== null && hasFaults(setup);
     const why =
       lab.scenario === null
         ? (tuning.unelectable ??
-          whyNone(setup, measured) ??
+          (isStuck ? 'No prediction while nothing commits.' : whyNone(setup, measured)) ??
           known?.whyNoLeader ??
           refusalOf(simulationOf(setup)))
         : 'A scenario is open.';

@@ -108,6 +108,7 @@ export const useSubjectStore = defineStore('subject', () => {
     if (result.value === null && results.isLoading) return 'The stored runs are still loading.';
     if (result.value === null)
       return (
+        tuning.stuck ??
         whyNoSurvival(tuning.settings.nodes, tuning.setup.own, measurement.repairable) ??
         `These settings have not been measured${tuning.faults === null ? '' : ` with ${tuning.faults}`}: press M.`
       );

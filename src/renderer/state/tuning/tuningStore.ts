@@ -27,6 +27,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
 import { whyNotSet } from '../../../shared/systems/support';
 import { useLabStore } from '../cluster/labStore';
+import { stuckLeaderInWords, stuckLeaderOf } from '../cluster/stuckLeader';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { startable } from '../cluster/draft';
 import { faultsInWords } from '../../../shared/experiment/faultWords';
@@ -216,10 +217,19 @@ export const useTuningStore = defineStore('tuning', () => {
     ),
   );
 
-  const whyUnsurvivable = ({ own }: Setup): string | null =>
-    KIND_TRAITS[measurement.options.kind].struck
-      ? whyNoSurvival(settings.value.nodes, own, measurement.repairable)
-      : null;
+  /** Why the running cluster commits nothing although it has a leader, or null. */
+  const stuck = computed(() => {
+    const leader =
+      lab.running === null || measurement.running || isNew.value ? null : stuckLeaderOf(lab.running);
+    return leader && stuckLeaderInWords(leader);
+  });
+
+  function whyUnsurvivable({ own }: Setup): string | null {
+    if (!KIND_TRAITS[measurement.options.kind].struck) return null;
+    const why = whyNoSurvival(settings.value.nodes, own, measurement.repairable);
+    // The crash of a stuck leader would be a cure.
+    return why !== null && own.links.length > 0 ? (stuck.value ?? why) : why;
+  }
   const unsurvivable = computed(() => whyUnsurvivable(setup.value));
 
   function whyUnmeasurable(measured: Setup): string | null {
@@ -272,6 +282,7 @@ export const useTuningStore = defineStore('tuning', () => {
     idOf,
     ownRanges,
     isKnown,
+    stuck,
     unsurvivable,
     unelectable,
     strain,

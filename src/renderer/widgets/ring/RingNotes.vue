@@ -5,6 +5,7 @@ import { ordinal } from '../../basics/format';
 import { prefersReducedMotion } from '../../basics/motion';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
+import { stuckLeaderOf } from '../../state/cluster/stuckLeader';
 import { tallyOf } from './nodeLook';
 
 /** One line of notes below the ring. Its height is constant, so that a partition does not move the nodes. */
@@ -24,6 +25,7 @@ const lab = useLabStore();
 const moment = useMomentStore();
 
 const tally = computed(() => (props.leaderless ? tallyOf(props.cluster) : null));
+const isStuck = computed(() => stuckLeaderOf(props.cluster) !== null);
 
 /** One in this many routine messages is drawn. The server samples them, and the UI does so again if they are many. */
 const drawnEvery = computed(() => {
@@ -39,6 +41,7 @@ const drawnEvery = computed(() => {
     <p v-if="leaderless" class="badge leaderless truncate tint-warn">
       no leader{{ tally ? `, votes: ${tally}` : '' }}
     </p>
+    <p v-if="isStuck" class="badge truncate tint-warn">nothing commits</p>
     <p v-if="cuts !== null" class="badge cuts truncate tint-warn" :title="cuts">{{ cuts }}</p>
     <p v-if="cluster.timersHeld">election timers are off</p>
     <p v-else-if="explained && cluster.nodes.length > 1">arc: election timer</p>

@@ -58,7 +58,9 @@ const range = computed(() =>
   hasOwnRanges.value ? 'with ranges per node' : `at ${rangeInWords(tuning.settings)}`,
 );
 const answer = computed(() => answers.answer);
-const hasWinners = computed(() => answer.value !== null && !tuning.unsurvivable && !hasOwnRanges.value);
+/** What the faults do that matters more than a rate. */
+const danger = computed(() => tuning.stuck ?? tuning.unsurvivable);
+const hasWinners = computed(() => answer.value !== null && !danger.value && !hasOwnRanges.value);
 const areWinnersFew = computed(
   () => Boolean(tuning.settings.places) || tuning.settings.nodes <= WINNERS_PER_LINE,
 );
@@ -102,7 +104,7 @@ const remarks = computed((): Remark[] => {
     prediction.whyNoLeader === null ? prediction.spurious : null,
     Boolean(tuning.settings.stalls),
   );
-  if (tuning.unsurvivable !== null || isLeaderless.value) return all;
+  if (danger.value !== null || isLeaderless.value) return all;
   const interruption =
     measurement.running || !stopped.value ? null : interruptionRemark(stopped.value.summary);
   if (interruption !== null) all.push(interruption);
@@ -133,7 +135,7 @@ function onToggle({ target }: Event): void {
       </UiTip>
       <EnlargeButton v-model="enlarged" panel="the split-vote rate" />
     </header>
-    <p v-if="tuning.unsurvivable" class="none warning-text" role="status">{{ tuning.unsurvivable }}</p>
+    <p v-if="danger" class="none warning-text" role="status">{{ danger }}</p>
     <template v-else-if="isLeaderless">
       <p class="figure long"><strong>{{ tuning.unelectable ? 'No leader' : 'Unstable' }}</strong></p>
       <p class="warning-text selectable" role="status">{{ prediction.whyNoLeader }}</p>
