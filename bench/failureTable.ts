@@ -10,6 +10,14 @@ const ROUNDS = 5;
 const LIMIT_S = 2;
 /** Time from the start of the app to the click, in which Live's own predictions finish, ms. */
 const SETTLE_MS = 6000;
+/** Runs in the page, because polling from outside would take processor time from the simulation. */
+const CLICK_AND_TIME = `new Promise((resolve) => {
+  const clickedMs = performance.now();
+  new MutationObserver(() => {
+    if (document.body.textContent.includes('keeps writes going')) resolve(performance.now() - clickedMs);
+  }).observe(document.body, { subtree: true, childList: true });
+  [...document.querySelectorAll('button')].find((one) => one.textContent.includes('Which failures')).click();
+})`;
 
 /** Times the question "Which failures does my design survive?" in the desktop app, from the click to the answer. */
 export async function failureTable(): Promise<Figure[]> {
@@ -39,10 +47,7 @@ async function firstTableMs(profile: string, nodes: number): Promise<number> {
     const page = await app.firstWindow();
     await page.getByRole('button', { name: 'Experiments', exact: true }).click();
     await delay(SETTLE_MS);
-    await page.getByRole('button', { name: /^Which failures/ }).click();
-    const clickedMs = performance.now();
-    await page.waitForFunction(`document.body.textContent.includes('writes going')`, null, { polling: 20 });
-    return performance.now() - clickedMs;
+    return await page.evaluate<number>(CLICK_AND_TIME);
   } finally {
     await app.close();
   }

@@ -8,8 +8,8 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { LinkConditions } from '../../shared/cluster/linkConditions';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 
-/** Key of a directed link, e.g. "1>2". */
-type LinkKey = `${NodeId}>${NodeId}`;
+/** Key of a directed link. It is a number, because a simulation looks one up for every message. */
+type LinkKey = number;
 
 /** A network's cuts, isolations, partition and per-link conditions. Immutable: each change returns a new value. */
 export interface LinkFaults {
@@ -241,5 +241,5 @@ function nodesToJoin(faults: LinkFaults, node: NodeId, servers: readonly NodeId[
 }
 
 function key(from: NodeId, to: NodeId): LinkKey {
-  return `${from}>${to}`;
+  return (from << 16) | to;
 }
