@@ -15,7 +15,7 @@ it('the question about failures answers for Live’s cluster, with a table that 
   await window.button('Experiments').click();
   await page.getByRole('button', { name: /^Which failures does my design survive/ }).click();
   await page.getByText('Only CheckQuorum keeps writes going in all seven failures.').waitFor();
-  await page.getByText(/one-hub.* four/).waitFor();
+  await page.getByText(/Left out: one-hub needs at least 4/).waitFor();
 
   const deaf = page.getByRole('table', { name: 'Outcomes' }).getByRole('row', { name: /^leader-deaf/ });
   const outcomes = await deaf.getByRole('button').allInnerTexts();

@@ -61,7 +61,7 @@ const SLOW_DISK = { checkQuorum: 'on', persist: 'lognormal:15:1' };
  */
 const CASES = {
   kind: { value: 'cold-start', effect: 'unpredicted' },
-  failure: { value: 'leader-deaf', beside: { kind: 'workload' }, effect: 'unpredicted' },
+  failure: { value: 'leader-deaf', beside: { kind: 'workload', load: '50' }, effect: 'unpredicted' },
   nodes: { value: '7' },
   electionTimeout: { value: '300-500' },
   electionTimeoutMin: {

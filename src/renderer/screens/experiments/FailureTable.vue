@@ -56,6 +56,7 @@ function open(cell: number): void {
   align-content: start;
   min-height: 0;
   overflow: auto;
+  container: failures / inline-size;
 }
 
 table {
@@ -77,6 +78,16 @@ tbody tr {
 td {
   height: 44px;
   padding: 0 6px;
+}
+
+@container failures (width < 700px) {
+  table {
+    font-size: var(--size-small);
+  }
+
+  td {
+    height: 30px;
+  }
 }
 
 td:has(button) {

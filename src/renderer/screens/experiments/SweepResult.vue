@@ -150,6 +150,7 @@ const shown = computed(() => hovered.value ?? selected.value);
 }
 
 .answer {
+  flex: none;
   min-height: 3.2lh;
   overflow-wrap: anywhere;
   padding: 2px 2px 0;
