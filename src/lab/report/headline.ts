@@ -15,7 +15,10 @@ export function headline(report: RunReport): Parts<Block> {
   const { experiment } = file;
   if (KIND_TRAITS[experiment.kind].elects && !hasHeadlineRate(summary))
     return [lead(`This run was ${tooFewInWords(summary)}.`)];
-  const metrics = headlinesOfKind(experiment.kind, metricsOfRun(experiment)).slice(0, MOST_FIGURES);
+  const metrics = headlinesOfKind(experiment.kind, metricsOfRun(experiment))
+    .slice(0, MOST_FIGURES)
+    // The downtime of a stuck cluster is only the length of its trials.
+    .filter(({ id }) => id !== 'clientP50' || summary.availability?.outcome !== 'stuck');
   const rows = metrics.map((metric) => {
     const value = readingCell(metric, metric.read(summary));
     const detail = [value.detail, predictedInWords(metric.id, report)].filter(Boolean).join(' · ');

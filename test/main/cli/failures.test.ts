@@ -45,6 +45,18 @@ describe('a failure', () => {
     expect(scaleOf(experimentIn('--failure link-cut --clients 4'))).toEqual([0, 3600]);
   });
 
+  it.each([
+    ['leader-deaf', false],
+    ['leader-crash', true],
+  ])('has a client downtime at the top of its report only if it ends: %s', async (failure, ends) => {
+    const folder = folderForTest();
+    await raftLab(`measure ${SIMULATED} --trials 3 --failure ${failure} --out`, folder);
+    const report = join(folderForTest(), 'report.html');
+    await raftLab('report', onlyIn(folder), '--out', report);
+    const top = /Availability.*?Time without commits/s.exec(readFileSync(report, 'utf8'))![0];
+    expect(top.includes('client downtime')).toBe(ends);
+  });
+
   it('is the same in a file as in flags', () => {
     expect(parseExperiment('{ failure: one-hub, engine: simulation }', 'a.yaml')).toEqual(
       experimentIn('--failure one-hub --engine simulation'),
