@@ -3,6 +3,7 @@ import { app, session, shell, type WebContents } from 'electron';
 /** Hosts whose links the window may open in the user's browser. */
 const EXTERNAL_HOSTS: ReadonlySet<string> = new Set([
   'raft.github.io',
+  'decentralizedthoughts.github.io',
   'github.com',
   'learn.microsoft.com',
   'web.stanford.edu',
