@@ -12,6 +12,9 @@ import { winnersInCsv, winnersOf } from '../../shared/results/wins';
 import { REPEATED_COLUMNS, SWEEP_COLUMN } from '../runs/settingColumns';
 import type { SweepFile } from './sweepFiles';
 
+/** The first setting whose column follows the outcome of a failure, which must not move. */
+const AFTER_FAILURE = SETTING_COLUMNS.findIndex(({ name }) => name === 'failure') + 1;
+
 /** The data of one cell that its row in cells.csv is built from. */
 export type CellRow = SweepCell & {
   readonly runId: string;
@@ -63,9 +66,10 @@ function trailingColumns(
     [VERSION_COLUMN, versions.raftLab],
     [SWEEP_COLUMN, sweepId],
     ['recommended', recommended.size === 0 ? null : recommended.has(cell)],
-    ...SETTING_COLUMNS.map(valueOf),
+    ...SETTING_COLUMNS.slice(0, AFTER_FAILURE).map(valueOf),
     ['availability', summary.availability?.outcome ?? null],
     ...metricColumns(metricOf('withoutCommits', METRICS), summary),
+    ...SETTING_COLUMNS.slice(AFTER_FAILURE).map(valueOf),
   ];
 }
 

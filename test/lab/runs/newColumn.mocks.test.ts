@@ -27,14 +27,18 @@ const trials = [trialWith({ trial: 0 }), trialWith({ trial: 1 })];
 const csv = TRIALS_HEADER + String(new TrialWriter(rowSettings(run)).encode(trials));
 
 it('a new setting’s column comes last in trials.csv', () => {
-  expect(csv).toMatch(/^[^\n]*,stretch,transport,blocking_writes,servers\r\n([^\n]*,,1,,,5\r\n){2}$/);
+  expect(csv).toMatch(
+    /^[^\n]*,stretch,transport,blocking_writes,failure,availability,share_without_commits,servers\r\n([^\n]*,,1,,,,,,5\r\n){2}$/,
+  );
   expect(TRIALS_COLUMN_NAMES.filter((name) => name === 'servers')).toHaveLength(1);
 });
 
 it('a new setting’s column comes last in cells.csv', () => {
   const summary = summarise(trials, null);
   const cells = cellsCsvOf([], [{ cell: 0, runId: 'a', state: 'done', values: [], experiment, summary }]);
-  expect(cells).toMatch(/^[^\n]*,stretch,transport,blocking_writes,servers\r\n[^\n]*,5\r\n$/);
+  expect(cells).toMatch(
+    /^[^\n]*,stretch,transport,blocking_writes,failure,availability,share_without_commits,servers\r\n[^\n]*,5\r\n$/,
+  );
 });
 
 it.each([1, 2, 3, 4, 5])(
