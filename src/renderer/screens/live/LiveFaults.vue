@@ -52,7 +52,9 @@ function repairDisks(): void {
     class="box small"
     :class="{ faulty: tuning.faults !== null || trouble !== null, paused: lab.viewPaused }"
   >
-    <FailuresMenu v-if="trouble === null" :compact="tuning.faults !== null" />
+    <div class="menu-place">
+      <FailuresMenu v-if="trouble === null" :compact="tuning.faults !== null" />
+    </div>
     <div class="faults" role="group" aria-label="Faults of the live cluster">
       <template v-if="trouble !== null">
         <p class="space" role="status" tabindex="0"><strong>{{ trouble }}</strong></p>
@@ -117,8 +119,16 @@ function repairDisks(): void {
   }
 }
 
-.faults:first-child {
-  margin-left: 6px;
+/* The menu's place has the width of its icon, so that the faults never move. Without faults, its label lies over them. */
+.menu-place {
+  position: relative;
+  display: flex;
+  flex: none;
+  width: 21px;
+}
+
+.menu-place :deep(button) {
+  flex: none;
 }
 
 p {
