@@ -72,10 +72,14 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
         return nodes.every((node) => node.leader === id) ? id : null;
       });
       const { request } = adapter;
-      vi.spyOn(adapter, 'request').mockImplementation((member, ...rest) =>
-        member.id === leader ? new Promise(() => undefined) : request(member, ...rest),
-      );
-      const end = await cluster.workload.send({ type: 'put', key: 'k', value: 'v' }, leader, () => undefined);
+      vi.spyOn(adapter, 'request').mockImplementation((member, command, signal) => {
+        if (member.id !== leader) return request(member, command, signal);
+        return command.key === 'last' ? Promise.resolve({ status: 'done' }) : new Promise(() => undefined);
+      });
+      const put = (key: string) =>
+        cluster.workload.send({ type: 'put', key, value: 'v' }, leader, () => undefined);
+      // The leader's silence begins after the request, when it has completed another.
+      const [end] = await Promise.all([put('unanswered'), put('last')]);
       expect(end).toMatchObject({ type: 'applied', node: expect.toSatisfy((node) => node !== leader) });
     },
   );

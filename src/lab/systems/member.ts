@@ -249,9 +249,11 @@ export class Member implements ForkedProcess, RelayedMember {
   }
 
   async #write({ requestId, command }: ClientRequest): Promise<void> {
-    const completed = this.#completed;
+    let completed = this.#completed;
     const silence = setTimeout(() => {
       if (this.#completed === completed) this.#sendOn(requestId);
+      else silence.refresh();
+      completed = this.#completed;
     }, this.#config?.timing.electionTimeoutMaxMs);
     const outcome = await this.#outcomeOf(command);
     clearTimeout(silence);
