@@ -50,7 +50,7 @@ function flagsWith(flags, { minMs, maxMs, heartbeatMs }, change?) {
       .replace(/(?<=--places )[^@ ]+/, (sites) => withSites(sites, change)),
   );
   const write = /--persist|--durability/.test(flags) ? '' : '--persist 1';
-  return [kept, write, ...added].join(' ');
+  return [kept, write, ...added, change?.checkQuorum ? '--check-quorum' : ''].join(' ');
 }
 
 /** Runs the Raft core, which shares neither its simulator nor its random numbers with the prediction. */
