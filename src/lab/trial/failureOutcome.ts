@@ -6,7 +6,7 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Acknowledgement } from '../cluster/clusterEvents';
 import type { Period } from './steadyObserver';
 
-/** What the clients and the nodes saw from the start of a failure until `untilMs`. */
+/** The commits and the leaderless periods from the start of a failure until `untilMs`. */
 export interface FailureRecord extends Period {
   /** The acknowledgements in order. Those after `untilMs` show which writes were waiting before. */
   readonly acknowledged: readonly Acknowledgement[];

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { count, duration, inSeries, percent } from '../basics/format';
 
-/** What a named failure does to the clients, from the best to the worst outcome (docs/failures.md). */
+/** The outcomes of a named failure for the clients, from the best to the worst (docs/failures.md). */
 export const AVAILABILITIES = ['unaffected', 'recovers', 'repeats', 'stuck'] as const;
 export const availabilitySchema = z.enum(AVAILABILITIES);
 export type Availability = z.infer<typeof availabilitySchema>;

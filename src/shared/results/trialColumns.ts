@@ -58,7 +58,7 @@ const measuredByKind = {
     .default(null),
 };
 
-/** What a named failure did to the clients. Null without one. In the file, these columns follow the column `failure`. */
+/** The outcome of a named failure, or null without one. In the file, these columns follow the column `failure`. */
 const measuredInFailure = {
   availability: availabilitySchema.nullable().default(null),
   /** The share of the experiment's observation time that outages took. */

@@ -16,9 +16,9 @@ import type { Sweep } from './sweep';
 export interface Design {
   /** The heading of its column: "neither", "PreVote". */
   readonly label: string;
-  /** Its name after "with": "neither option", "PreVote alone". Empty if the sweep varies nothing else. */
+  /** The design's name after "with": "neither option", "PreVote alone". Empty if the sweep varies nothing else. */
   readonly phrase: string;
-  /** Its value's place on each of `FailureTable.axes`. */
+  /** The index of the design's value on each of `FailureTable.axes`. */
   readonly places: readonly number[];
   /** The number of its cell for each failure of the table, or null if this design cannot have that failure. */
   readonly cells: readonly (number | null)[];

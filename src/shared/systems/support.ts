@@ -79,7 +79,7 @@ export function whyNotKind(kind: string, system: MeasuredSystem | undefined): st
   return kind === 'workload' ? whyNotSet('clientLoadPerSecond', system) : null;
 }
 
-/** What decides whether a cluster can have a failure. */
+/** The properties of a cluster that decide whether it can have a failure. */
 export interface FailingCluster {
   readonly system?: MeasuredSystem | undefined;
   /** The number of nodes that run, and can exchange messages with a majority. */

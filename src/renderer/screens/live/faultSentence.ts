@@ -9,7 +9,7 @@ import { innerLinksInWords, slowDisksInWords } from '../../../shared/experiment/
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
 import { shortName, type Site } from '../../widgets/ring/sites';
 
-/** What each failure does to the nodes that had its roles. */
+/** Each failure's effect on the nodes that had its roles, in words. */
 const EFFECTS: Readonly<Record<FailureName, (leader: string, follower: string) => string>> = {
   'leader-crash': (leader) => `${leader} is down`,
   'leader-isolated': (leader) => `${leader} has no links`,

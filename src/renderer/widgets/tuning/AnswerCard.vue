@@ -58,7 +58,7 @@ const range = computed(() =>
   hasOwnRanges.value ? 'with ranges per node' : `at ${rangeInWords(tuning.settings)}`,
 );
 const answer = computed(() => answers.answer);
-/** What the faults do that matters more than a rate. */
+/** The warning that replaces the rate if nothing commits, or if a crash would leave no leader. */
 const danger = computed(() => tuning.stuck ?? tuning.unsurvivable);
 const hasWinners = computed(() => answer.value !== null && !danger.value && !hasOwnRanges.value);
 const areWinnersFew = computed(
