@@ -1,6 +1,6 @@
-import { coreCrashes } from '../src/lab/predict/coreCrashes';
-import { crashExperiment } from '../src/lab/predict/crashExperiment';
-import { recommendRange } from '../src/lab/predict/recommendRange';
+import { coreCrashes } from '../src/lab/predict/failovers/coreCrashes';
+import { crashExperiment } from '../src/lab/predict/failovers/crashExperiment';
+import { recommendRange } from '../src/lab/predict/choice/recommendRange';
 import { DEFAULT_SETTINGS } from '../src/shared/cluster/settings';
 import { clusterQuestion } from '../src/shared/predict/adviceInputs';
 import { describeCluster } from '../src/shared/predict/description';

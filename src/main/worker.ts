@@ -20,23 +20,25 @@ const answers: ThreadAnswers<PredictCalls & ReplayCalls & SimulateCalls> = {
       (await import('../lab/predict/computePrediction')).computePrediction(question, running, budgetEvents),
     ),
   recommend: (question, flag) =>
-    cancellable(flag, async () => (await import('../lab/predict/recommendRange')).recommendRange(question)),
+    cancellable(flag, async () =>
+      (await import('../lab/predict/choice/recommendRange')).recommendRange(question),
+    ),
   whatHelps: (question, flag) =>
-    cancellable(flag, async () => (await import('../lab/predict/improvements')).whatHelps(question)),
+    cancellable(flag, async () => (await import('../lab/predict/choice/improvements')).whatHelps(question)),
   prefer: ({ settings, nodes }, flag) =>
     cancellable(flag, async () =>
-      (await import('../lab/predict/preferLeaders')).settingsPreferring(settings, nodes),
+      (await import('../lab/predict/choice/preferLeaders')).settingsPreferring(settings, nodes),
     ),
   forecast: (cluster, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).forecastFor(cluster)),
   risks: (cluster, kind, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).risksFor(cluster, kind)),
-  stability: async (cluster) => (await import('../lab/predict/stability')).stabilityOf(cluster),
+  stability: async (cluster) => (await import('../lab/predict/choice/stability')).stabilityOf(cluster),
   cellPrediction: async (...args) => (await import('../lab/predict/forecast')).cellPrediction(...args),
   caveats: (experiment, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).runCaveatsIn(experiment)),
   curve: (request, flag) =>
-    cancellable(flag, async () => (await import('../lab/predict/predictCurve')).predictCurve(request)),
+    cancellable(flag, async () => (await import('../lab/predict/choice/predictCurve')).predictCurve(request)),
   replay: async (...args) => (await import('../lab/replay/replayStored')).replayStored(...args),
   simulate: simulatePacked,
 };

@@ -40,7 +40,7 @@ import type {
   ThesisWanComparison,
   ThesisWanRequest,
 } from '../../src/shared/reference/reference';
-import { expectedSpurious } from '../../src/lab/predict/expectedSpurious';
+import { expectedSpurious } from '../../src/lab/predict/spurious/expectedSpurious';
 import { RunCatalog } from '../../src/lab/runs/catalog';
 import { REFERENCES } from '../../src/tools/reproduce/referenceCalls';
 import { agreementOfRun } from '../../src/lab/predict/runAgreement';
@@ -60,8 +60,8 @@ import { nameResults } from '../../src/shared/results/naming';
 import { fakeAdvice, fakeRecommendation, fakeTradeOff } from './fakeAdvice';
 import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
-import { settingsPreferring } from '../../src/lab/predict/preferLeaders';
-import { stabilityOf } from '../../src/lab/predict/stability';
+import { settingsPreferring } from '../../src/lab/predict/choice/preferLeaders';
+import { stabilityOf } from '../../src/lab/predict/choice/stability';
 import { FakeComparison } from './fakeComparison';
 import { FakeCluster } from './fakeCluster';
 import { FakeDiagnosis } from './fakeDiagnosis';

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));
 
 /** Every simulation runs on one of these. */
-const SIMULATORS = ['lab/simulation/failover.ts', 'lab/simulation/virtualCluster.ts'];
+const SIMULATORS = ['lab/predict/failovers/failover.ts', 'lab/simulation/virtualCluster.ts'];
 
 /** The files that pass their work to a worker thread. They do it themselves only when run from source. */
 const TO_WORKER_THREADS = [

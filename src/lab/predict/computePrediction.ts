@@ -7,9 +7,9 @@ import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { unequalParts } from '../../shared/predict/unpredicted';
 import { NO_DEADLINE } from '../../shared/predict/unstatedTraits';
 import { requireEnoughNodes } from '../trial/requireQuorum';
-import { coreCrashes } from './coreCrashes';
-import { crashExperiment } from './crashExperiment';
-import { expectedSpurious } from './expectedSpurious';
+import { coreCrashes } from './failovers/coreCrashes';
+import { crashExperiment } from './failovers/crashExperiment';
+import { expectedSpurious } from './spurious/expectedSpurious';
 import {
   addedDelayMs,
   machineAssumptions,
@@ -17,9 +17,9 @@ import {
   timedCluster,
   type RunningCluster,
 } from './machineModel';
-import { predictedCrashes } from './predictedCrashes';
+import { predictedCrashes } from './failovers/predictedCrashes';
 import { predictSystem } from './predictSystem';
-import { whyTooFew, type SampleSize } from './sampleSize';
+import { whyTooFew, type SampleSize } from './failovers/sampleSize';
 import { electionModel, floorDowntimeMs, meanDowntimeMs, theoryAssumptions } from '../statistics/theory';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 

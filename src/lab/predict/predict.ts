@@ -12,13 +12,13 @@ import type { RunCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks, Stability } from '../../shared/predict/stability';
 import type { CancelFlag } from './cancellation';
 import { cellPrediction, forecastFor, runCaveatsIn, risksFor, type CellPrediction } from './forecast';
-import { whatHelps } from './improvements';
-import { predictCurve } from './predictCurve';
+import { whatHelps } from './choice/improvements';
+import { predictCurve } from './choice/predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
-import { settingsPreferring } from './preferLeaders';
-import { recommendRange } from './recommendRange';
-import { stabilityOf } from './stability';
+import { settingsPreferring } from './choice/preferLeaders';
+import { recommendRange } from './choice/recommendRange';
+import { stabilityOf } from './choice/stability';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
 export interface PredictCalls {

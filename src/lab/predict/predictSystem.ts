@@ -7,11 +7,11 @@ import { SYSTEMS, type SystemId } from '../../shared/systems';
 import { leastStable } from '../../shared/systems/elections';
 import { crashCaveat, type SystemSetting } from '../../shared/systems/system';
 import { systemSetting } from '../../shared/systems/measured';
-import { expectedSpurious } from './expectedSpurious';
+import { expectedSpurious } from './spurious/expectedSpurious';
 import { systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
-import { failoverEnvironment } from './predictedCrashes';
-import { whyTooFew } from './sampleSize';
-import { modelledCrashes } from './simulateFailovers';
+import { failoverEnvironment } from './failovers/predictedCrashes';
+import { whyTooFew } from './failovers/sampleSize';
+import { modelledCrashes } from './failovers/simulateFailovers';
 
 /** Evenly spaced samples of timer lateness, ms. Other systems sleep in whole milliseconds, so are up to 1 ms late. */
 const OVERSLEPT_MS = [0.1, 0.3, 0.5, 0.7, 0.9];

@@ -1,5 +1,5 @@
 import { stabilityRules } from '../../lab/predict/electionRules';
-import { survivesPauseMs } from '../../lab/predict/stallModel';
+import { survivesPauseMs } from '../../lab/predict/spurious/stallModel';
 import type { Episode } from '../../shared/delays/pingEpisode';
 import type { RangeAdvice } from '../../shared/predict/advice';
 import type { ClusterDescription } from '../../shared/predict/description';

@@ -4,7 +4,7 @@ import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../shared/predict/tradeOff';
 import { LabError } from '../../shared/basics/errors';
 import type { PredictCalls } from '../../lab/predict/predict';
-import { recommendRange } from '../../lab/predict/recommendRange';
+import { recommendRange } from '../../lab/predict/choice/recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
 import { advise, adviseTradeOff } from './advise';
 

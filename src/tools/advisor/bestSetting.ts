@@ -6,7 +6,7 @@ import {
   type ElectionRules,
 } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
-import { excessPerDay } from '../../lab/predict/demands';
+import { excessPerDay } from '../../lab/predict/spurious/demands';
 import {
   candidatesFor,
   DEFAULT_SHAPE,

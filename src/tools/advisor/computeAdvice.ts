@@ -14,12 +14,12 @@ import {
 import { adviceQuestion, describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
-import { improvementsFor } from '../../lab/predict/improvements';
-import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
-import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
-import { adviseRange, chooseRange } from '../../lab/predict/recommendRange';
-import { causesOfElections } from '../../lab/predict/removedInputs';
-import { withShownFigures } from '../../lab/predict/shownFigures';
+import { improvementsFor } from '../../lab/predict/choice/improvements';
+import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/failovers/predictedCrashes';
+import { rateCaveatsOf } from '../../lab/predict/failovers/rateCaveats';
+import { adviseRange, chooseRange } from '../../lab/predict/choice/recommendRange';
+import { causesOfElections } from '../../lab/predict/spurious/removedInputs';
+import { withShownFigures } from '../../lab/predict/failovers/shownFigures';
 import { modeledCause } from './causes';
 import { binding, otherGoals } from './goals';
 import { leadersAdvice } from './leaders';

@@ -12,7 +12,7 @@ import {
 } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
-import { crashExperiment } from '../../lab/predict/crashExperiment';
+import { crashExperiment } from '../../lab/predict/failovers/crashExperiment';
 import { simulateTrials } from '../../lab/simulation/simulateTrials';
 import { SummaryBuilder } from '../../lab/trial/summary';
 import type { RunSummary } from '../../shared/results/runStatistics';

@@ -8,7 +8,7 @@ import { sourceOf, type InputName } from '../../shared/predict/evidence';
 import { NO_DEADLINE, type WithoutTraits } from '../../shared/predict/unstatedTraits';
 import { diskCanDepose, type ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
-import { NEW_TERMS_PER_DAY } from '../../lab/predict/stallModel';
+import { NEW_TERMS_PER_DAY } from '../../lab/predict/spurious/stallModel';
 import { linkAssumptions } from './linkWords';
 
 /** Describes each environment input and its source, such as measured or assumed. */

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { RangeContest } from '../../../src/lab/compare/rangeContest';
 import { risksIn } from '../../../src/lab/predict/forecast';
-import { failoverEnvironment } from '../../../src/lab/predict/predictedCrashes';
-import { Failovers } from '../../../src/lab/simulation/failover';
+import { failoverEnvironment } from '../../../src/lab/predict/failovers/predictedCrashes';
+import { Failovers } from '../../../src/lab/predict/failovers/failover';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { RangeContest } from '../../../src/lab/compare/rangeContest';
-import { stabilityOf } from '../../../src/lab/predict/stability';
+import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { mean } from 'simple-statistics';
 import { expect, it } from 'vitest';
-import { predictedCrashes } from '../../../src/lab/predict/predictedCrashes';
-import { chooseRange } from '../../../src/lab/predict/recommendRange';
+import { predictedCrashes } from '../../../src/lab/predict/failovers/predictedCrashes';
+import { chooseRange } from '../../../src/lab/predict/choice/recommendRange';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { preferLeaders } from '../../../src/lab/predict/preferLeaders';
-import { chooseRange, recommendRange } from '../../../src/lab/predict/recommendRange';
-import { stabilityIn, stabilityOf } from '../../../src/lab/predict/stability';
+import { preferLeaders } from '../../../src/lab/predict/choice/preferLeaders';
+import { chooseRange, recommendRange } from '../../../src/lab/predict/choice/recommendRange';
+import { stabilityIn, stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';
 import { folderForTest } from '../../folders';

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
 import { cancel, cancellable, newCancelFlag } from '../../../src/lab/predict/cancellation';
-import { whatHelps } from '../../../src/lab/predict/improvements';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { whatHelps } from '../../../src/lab/predict/choice/improvements';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { crashExperiment } from '../../../src/lab/predict/crashExperiment';
-import { improvementsFor } from '../../../src/lab/predict/improvements';
-import { chooseRange } from '../../../src/lab/predict/recommendRange';
-import { withShownFigures } from '../../../src/lab/predict/shownFigures';
+import { crashExperiment } from '../../../src/lab/predict/failovers/crashExperiment';
+import { improvementsFor } from '../../../src/lab/predict/choice/improvements';
+import { chooseRange } from '../../../src/lab/predict/choice/recommendRange';
+import { withShownFigures } from '../../../src/lab/predict/failovers/shownFigures';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { cached } from '../../../src/shared/basics/cache';

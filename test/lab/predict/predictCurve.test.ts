@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { predictCurve } from '../../../src/lab/predict/predictCurve';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { predictCurve } from '../../../src/lab/predict/choice/predictCurve';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { asSystemHasThem, usualSettings } from '../../../src/shared/systems/measured';

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { settingsPreferring } from '../../../src/lab/predict/preferLeaders';
+import { settingsPreferring } from '../../../src/lab/predict/choice/preferLeaders';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { withheldVotes } from '../../../src/shared/cluster/withheldVotes';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

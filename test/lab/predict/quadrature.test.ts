@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { meanOfFalling } from '../../../src/lab/predict/quadrature';
+import { meanOfFalling } from '../../../src/lab/predict/spurious/quadrature';
 
 it.each([1, 0.37, 1e-3, 1e-9])(
   'meanOfFalling finds the mean of a function that is 1 up to %d and 0 beyond',

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { stabilityOf } from '../../../src/lab/predict/stability';
+import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { settingsOf } from '../../../src/shared/experiment/liveSettings';

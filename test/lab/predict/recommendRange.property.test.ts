@@ -1,11 +1,11 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
-import { crashExperiment } from '../../../src/lab/predict/crashExperiment';
+import { crashExperiment } from '../../../src/lab/predict/failovers/crashExperiment';
 import { describeCluster } from '../../../src/shared/predict/description';
 import { withTimeouts } from '../../../src/shared/predict/advice';
 

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { shownFigures } from '../../../src/lab/predict/shownFigures';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
-import { stabilityIn } from '../../../src/lab/predict/stability';
+import { shownFigures } from '../../../src/lab/predict/failovers/shownFigures';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
+import { stabilityIn } from '../../../src/lab/predict/choice/stability';
 import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentIn } from '../../main/cli/raftLab';

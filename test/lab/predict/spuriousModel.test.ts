@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { SpuriousModel } from '../../../src/lab/predict/spuriousModel';
+import { SpuriousModel } from '../../../src/lab/predict/spurious/spuriousModel';
 import { RaftCore } from '../../../src/node/raft/core';
 import { seededRandom } from '../../../src/node/random';
 import { drawDelayMs } from '../../../src/node/transport/delay';
@@ -8,7 +8,7 @@ import { VirtualCluster } from '../../../src/lab/simulation/virtualCluster';
 import type { AdviceEnvironment, SpuriousRate } from '../../../src/shared/predict/advice';
 import { NO_DELAY, parseDistribution } from '../../../src/shared/delays/distribution';
 import { serverIds } from '../../../src/shared/basics/ids';
-import { measuredElectionsPerDay } from '../../../src/lab/predict/stallModel';
+import { measuredElectionsPerDay } from '../../../src/lab/predict/spurious/stallModel';
 import { normalTail } from '../../../src/shared/delays/delayTail';
 import { labElections } from '../../../src/shared/systems/elections';
 import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { timingsToTry } from '../../../src/lab/predict/timingsToTry';
+import { timingsToTry } from '../../../src/lab/predict/choice/timingsToTry';
 
 const heartbeatsAt = (newMs, minMs, heartbeatMs) =>
   timingsToTry(newMs, { minMs, heartbeatMs }).map((timing) => timing.heartbeatMs);

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { chooseRange, recommendRange } from '../../../src/lab/predict/recommendRange';
-import { stabilityIn } from '../../../src/lab/predict/stability';
+import { chooseRange, recommendRange } from '../../../src/lab/predict/choice/recommendRange';
+import { stabilityIn } from '../../../src/lab/predict/choice/stability';
 import { timeoutsOf, withTimeouts } from '../../../src/shared/predict/advice';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';

@@ -2,9 +2,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stabilityRules } from '../../../src/lab/predict/electionRules';
-import { ROUGH } from '../../../src/lab/predict/rangeSample';
-import { chooseRange, rangeModel, recommendRange } from '../../../src/lab/predict/recommendRange';
-import { SpuriousModel } from '../../../src/lab/predict/spuriousModel';
+import { ROUGH } from '../../../src/lab/predict/failovers/rangeSample';
+import { chooseRange, rangeModel, recommendRange } from '../../../src/lab/predict/choice/recommendRange';
+import { SpuriousModel } from '../../../src/lab/predict/spurious/spuriousModel';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';

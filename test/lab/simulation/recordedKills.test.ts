@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { expect, it } from 'vitest';
-import { Failovers } from '../../../src/lab/simulation/failover';
+import { Failovers } from '../../../src/lab/predict/failovers/failover';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { readKeys } from '../../../src/tools/advisor/configuration/readKeys';

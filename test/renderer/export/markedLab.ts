@@ -1,6 +1,6 @@
 import { FIRST_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { medianOf } from '../../../src/shared/delays/delayTail';
-import { stabilityOf } from '../../../src/lab/predict/stability';
+import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { describeCluster } from '../../../src/shared/predict/description';
 import { fakeRecommendation } from '../fakeAdvice';
 import { FakeComparison } from '../fakeComparison';

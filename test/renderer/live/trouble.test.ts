@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { effectScope } from 'vue';
-import { predictCurve } from '../../../src/lab/predict/predictCurve';
+import { predictCurve } from '../../../src/lab/predict/choice/predictCurve';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useLabCache } from '../../../src/renderer/state/subject/useLabCache';
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { withFlush } from '../../../src/shared/experiment/chargedWrites';
 import { timeoutsOf } from '../../../src/shared/predict/advice';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';

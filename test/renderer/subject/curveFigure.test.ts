@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { predictCurve } from '../../../src/lab/predict/predictCurve';
+import { predictCurve } from '../../../src/lab/predict/choice/predictCurve';
 import { MAXIMUM } from '../../../src/renderer/state/subject/curveStore';
 import { scaleEndMs, snapped } from '../../../src/renderer/state/subject/timeoutScale';
 import { curveFigure } from '../../../src/renderer/widgets/curve/curveFigure';

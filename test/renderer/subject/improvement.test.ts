@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it, vi } from 'vitest';
-import { whatHelps as calculate } from '../../../src/lab/predict/improvements';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { whatHelps as calculate } from '../../../src/lab/predict/choice/improvements';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { cached } from '../../../src/shared/basics/cache';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';

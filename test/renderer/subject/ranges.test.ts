@@ -1,7 +1,7 @@
 // @module-tag slow
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
 import { useSubjectStore } from '../../../src/renderer/state/subject/subjectStore';

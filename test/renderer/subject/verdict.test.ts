@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stabilityOf } from '../../../src/lab/predict/stability';
+import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { DEFAULT_OPTIONS } from '../../../src/renderer/state/measurement/options';
 import { comparisonOf, offerOf } from '../../../src/renderer/state/subject/offer';
 import { rangeColours } from '../../../src/renderer/state/subject/rangeColours';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stabilityIn } from '../../../src/lab/predict/stability';
+import { stabilityIn } from '../../../src/lab/predict/choice/stability';
 import { experimentOfCell } from '../../../src/shared/sweep/grid';
 import { preferredCells, whyNonePreferred } from '../../../src/shared/sweep/preferredCells';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';

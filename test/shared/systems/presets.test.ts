@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stabilityOf } from '../../../src/lab/predict/stability';
+import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { PRESETS, SYSTEM_PRESETS } from '../../../src/shared/systems/presets';
 import { clusterSettingsSchema, DEFAULT_SETTINGS, retuneSchema } from '../../../src/shared/cluster/settings';
 import { remarksOn } from '../../../src/shared/cluster/remarks';

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { meets, type AdviceEnvironment, type AdviceGoal } from '../../../src/shared/predict/advice';
 import { adviceQuestion } from '../../../src/shared/predict/adviceEnvironment';
 import { useSmallSamples } from './smallSamples';

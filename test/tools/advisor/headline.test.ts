@@ -1,6 +1,6 @@
 // @module-tag slow
 import { beforeEach, describe, expect, it } from 'vitest';
-import { survivesPauseMs } from '../../../src/lab/predict/stallModel';
+import { survivesPauseMs } from '../../../src/lab/predict/spurious/stallModel';
 import { SYSTEMS, systemIdSchema } from '../../../src/shared/systems';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { delay, requestFor } from './requests';

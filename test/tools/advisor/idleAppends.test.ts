@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { survivesPauseMs } from '../../../src/lab/predict/stallModel';
+import { survivesPauseMs } from '../../../src/lab/predict/spurious/stallModel';
 import { SYSTEMS } from '../../../src/shared/systems';
 import { heartbeatsOnly, meanContactMs } from '../../../src/shared/systems/elections';
 import { timeoutOf } from '../../../src/tools/advisor/candidates';

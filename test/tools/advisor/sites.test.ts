@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { crashExperiment } from '../../../src/lab/predict/crashExperiment';
+import { crashExperiment } from '../../../src/lab/predict/failovers/crashExperiment';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { p99Of } from '../../../src/shared/delays/delayTail';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import { Failovers, type Failover } from '../../../src/lab/simulation/failover';
+import { Failovers, type Failover } from '../../../src/lab/predict/failovers/failover';
 import { cached, LruCache } from '../../../src/shared/basics/cache';
 
 /** The stand-ins for the product's caches, by sample size. */

@@ -1,11 +1,11 @@
 import { requireEnoughNodes } from '../../../lab/trial/requireQuorum';
 import { computePrediction } from '../../../lab/predict/computePrediction';
 import { predictSetting } from '../../../lab/predict/predictSystem';
-import { coreCrashes } from '../../../lab/predict/coreCrashes';
-import { crashExperiment } from '../../../lab/predict/crashExperiment';
-import { improvementsFor } from '../../../lab/predict/improvements';
-import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
-import { adviseRange, recommendRange } from '../../../lab/predict/recommendRange';
+import { coreCrashes } from '../../../lab/predict/failovers/coreCrashes';
+import { crashExperiment } from '../../../lab/predict/failovers/crashExperiment';
+import { improvementsFor } from '../../../lab/predict/choice/improvements';
+import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/failovers/rateCaveats';
+import { adviseRange, recommendRange } from '../../../lab/predict/choice/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
 import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';

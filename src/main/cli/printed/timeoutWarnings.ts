@@ -1,6 +1,6 @@
-import { preferLeaders } from '../../../lab/predict/preferLeaders';
-import { crashesIfAny } from '../../../lab/predict/predictedCrashes';
-import { firstInstability, stabilityOf } from '../../../lab/predict/stability';
+import { preferLeaders } from '../../../lab/predict/choice/preferLeaders';
+import { crashesIfAny } from '../../../lab/predict/failovers/predictedCrashes';
+import { firstInstability, stabilityOf } from '../../../lab/predict/choice/stability';
 import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';

@@ -1,4 +1,4 @@
-import { survivesPauseMs } from '../../../lab/predict/stallModel';
+import { survivesPauseMs } from '../../../lab/predict/spurious/stallModel';
 import { inSeries } from '../../../shared/basics/format';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import type { Configuration, Problem } from '../../../shared/systems/system';

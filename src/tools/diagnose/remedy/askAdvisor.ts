@@ -7,7 +7,7 @@ import { DEFAULT_GOAL, HEADROOM } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, resolveInputs, type AdviceInputs } from '../../../shared/predict/adviceInputs';
 import { MAX_ELECTIONS_PER_DAY, type LoggedPauses } from '../../../shared/predict/evidence';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
-import { survivesPauseMs } from '../../../lab/predict/stallModel';
+import { survivesPauseMs } from '../../../lab/predict/spurious/stallModel';
 import { timeoutOf } from '../../advisor/candidates';
 import { observedRange } from '../../advisor/observation';
 import { systemAdvice } from '../../advisor/systemAdvice';

@@ -6,7 +6,7 @@ import type { Configuration } from '../../advisor/configuration/readKeys';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from '../../advisor/candidates';
 import { STOPGAP_FACTOR } from '../../advisor/verdict';
 import { loggedTimeoutMs } from '../diagnosis/loggedConfiguration';
-import { survivesPauseMs } from '../../../lab/predict/stallModel';
+import { survivesPauseMs } from '../../../lab/predict/spurious/stallModel';
 import { greatest } from '../lists';
 
 /** Longest election timeout that a stall alone can justify, unless twice the current timeout is longer. */

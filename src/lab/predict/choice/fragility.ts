@@ -1,0 +1,62 @@
+import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
+import { splitProbability } from '../../../shared/cluster/splitProbability';
+import { medianOf } from '../../../shared/delays/delayTail';
+import { linkDelays, runningNodes } from '../../../shared/delays/places';
+import { majorityOf } from '../../../shared/basics/ids';
+import { MAX_LOSS, withTimeouts, type MinAndHeartbeat } from '../../../shared/predict/advice';
+import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
+import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';
+import { RangeSample, STAGES } from '../failovers/rangeSample';
+
+/** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
+
+/** A formula's rate of this multiple of `FRAGILE_SPLITS` needs no simulation. That spares most narrow ranges one. */
+const CERTAIN = 4;
+/** Halvings in the search for the narrowest range that is not fragile. They find its width to within 2%. */
+const HALVINGS = 8;
+
+/**
+ * Whether a range is narrower than its minimum, or with ranges per node than the lowest minimum, and also splits more
+ * than `FRAGILE_SPLITS` of elections on a bad day.
+ */
+export function isFragile(cluster: ClusterDescription): boolean {
+  const { minMs } = shortestRange(cluster);
+  if (!isNarrow(minMs, cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs)) return false;
+  const canElect = runningNodes(cluster, 0).length > majorityOf(cluster.nodes);
+  const isModelled = canElect && cluster.heartbeatMs <= minMs && cluster.loss <= MAX_LOSS;
+  return !isModelled || failsOnBadDay(cluster);
+}
+
+/** Returns the width below which ranges with this minimum and heartbeat are fragile, ms. It is at most the minimum. */
+export function fragileWidthMs(timing: MinAndHeartbeat, cluster: ClusterDescription): number {
+  const { minMs, heartbeatMs } = timing;
+  const fails = (widthMs: number): boolean =>
+    failsOnBadDay(withTimeouts(cluster, { minMs, maxMs: minMs + widthMs, heartbeatMs }));
+  if (heartbeatMs > minMs || fails(minMs)) return minMs;
+  let [fragileMs, sturdyMs] = [minMs / 100, minMs];
+  for (let step = 0; step < HALVINGS; step++) {
+    const widthMs = Number(Math.sqrt(fragileMs * sturdyMs).toPrecision(2));
+    if (widthMs <= fragileMs || widthMs >= sturdyMs) break;
+    if (fails(widthMs)) fragileMs = widthMs;
+    else sturdyMs = widthMs;
+  }
+  return sturdyMs;
+}
+
+function failsOnBadDay(usual: ClusterDescription): boolean {
+  const cluster = withoutLoad(onBadDay(usual));
+  const byFormula = splitProbability({
+    servers: cluster.nodes,
+    alive: runningNodes(cluster, 0).length - 1,
+    latencyMs: medianOf(linkDelays(cluster)[0]) + medianOf(cluster.persist),
+    widthMs: cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs,
+  });
+  if (!hasNodeTimeouts(cluster) && (byFormula ?? 0) > CERTAIN * FRAGILE_SPLITS) return true;
+  const sample = new RangeSample(cluster);
+  const isClear = (size: number): boolean => {
+    const { low, high } = sample.estimate(size).splitVotes;
+    return low > FRAGILE_SPLITS || high < FRAGILE_SPLITS;
+  };
+  const { p99Ms, splitVotes } = sample.estimate(STAGES.find(isClear) ?? Math.max(...STAGES));
+  return p99Ms === Infinity || splitVotes.successes > FRAGILE_SPLITS * splitVotes.n;
+}

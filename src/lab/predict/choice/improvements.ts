@@ -1,0 +1,190 @@
+import { MAX_NODES } from '../../../shared/basics/ids';
+import { safestSites } from '../../../shared/delays/siteLoss';
+import { isSlowDisk } from '../../../shared/delays/slowDisk';
+import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
+import {
+  GOAL_NAMES,
+  goalsInForce,
+  meets,
+  timeoutsOf,
+  type AdvicePoint,
+  type Change,
+  type GoalName,
+  type Improvement,
+} from '../../../shared/predict/advice';
+import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
+import type { CauseName } from '../../../shared/predict/causes';
+import type { ClusterDescription } from '../../../shared/predict/description';
+import { withChange, withNeededCheckQuorum, type WhatHelps } from '../../../shared/predict/improvement';
+import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
+import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
+import { USUAL_SAMPLE } from '../failovers/predictedCrashes';
+import type { RangeModel } from './rangeModel';
+import { FINE, MEDIUM, type RangeEstimate } from '../failovers/rangeSample';
+import { chooseRange, rangeModel, uncachedModel } from './recommendRange';
+import { causesOf } from '../spurious/removedInputs';
+import type { SampleSize } from '../failovers/sampleSize';
+import { withShownFigures } from '../failovers/shownFigures';
+
+/**
+ * This file tries single changes to a cluster (docs/advisor.md). Each gets a range of its own, by the same rule and on
+ * the same random numbers as the unchanged cluster, but from a quarter of the sample, to save time.
+ */
+
+const MOST_OFFERED = 2;
+/** Standard errors by which a small sample gets the benefit of the doubt, before a large one decides. */
+const DOUBT = 1.5;
+/**
+ * A gain in p99 alone counts only if the tail falls to this multiple too. The p99 jumps where the split-vote rate
+ * crosses 1%, which chance alone can make it do.
+ */
+const SHORTER_TAIL = 0.95;
+/** With fewer simulated split votes, chance would decide their cause. */
+const FEWEST_SPLITS = 20;
+
+/** Returns the changes of a setting, and then those of the hardware. Each list is in the order of the effort. */
+function changesToTry(cluster: ClusterDescription): Change[][] {
+  const { nodes, places, preVote, blockingWrites, persist, assumed } = cluster;
+  // With three nodes or an even number, a crash leaves the fewest votes to spare.
+  const added = nodes === 3 ? 2 : 1 - (nodes % 2);
+  const settings: (Change | false)[] = [
+    !preVote && { kind: 'pre-vote' },
+    blockingWrites === true && { kind: 'no-blocking-writes' },
+  ];
+  const hardware: (Change | false)[] = [
+    added > 0 &&
+      nodes < MAX_NODES && {
+        kind: 'voter',
+        nodes: nodes + added,
+        added,
+        ...(places && { sites: safestSites(places, nodes, added) }),
+      },
+    !assumed.persist && isSlowDisk(persist) && { kind: 'disk', writeMs: ASSUMED_WRITE.ms },
+  ];
+  return [settings, hardware].map((changes) =>
+    changes.flatMap((change) => (change ? withNeededCheckQuorum(cluster, change) : [])),
+  );
+}
+
+/** @param errors standard errors by which to take the figures worse than they are, or better if negative */
+function compared({ p99AtMs, tailMs, splitVotes }: RangeEstimate, errors = 0): ComparedRange {
+  const share = splitVotes.successes / splitVotes.n;
+  const error = Math.sqrt((share * (1 - share)) / splitVotes.n);
+  return { p99Ms: p99AtMs(errors), tailMs, splitVotes: share + errors * error };
+}
+
+function comparedAsShown({ outlook: { p99DowntimeMs, splitVotes } }: AdvicePoint): ComparedRange {
+  return { p99Ms: p99DowntimeMs ?? Infinity, splitVotes };
+}
+
+interface Advised {
+  readonly point: AdvicePoint;
+  readonly estimate: RangeEstimate;
+}
+
+/** Returns the setting for a changed cluster if that is stable and may be clearly better, or else null. */
+function betterWith(change: Change, question: RangeQuestion, before: Advised): Advised | null {
+  const cluster = withChange(question.cluster, change);
+  const model = uncachedModel(cluster);
+  if (isHopeless(model, question, before)) return null;
+  const {
+    choice,
+    recommended: point,
+    instabilities,
+  } = chooseRange({ ...question, cluster }, () => model, MEDIUM);
+  const goal = goalsInForce(question);
+  const isStable =
+    choice !== null &&
+    instabilities.left.length === 0 &&
+    point.minMs >= model.shortestMinMs &&
+    meets(goal, 'spuriousPerDay', point.outlook);
+  if (!isStable) return null;
+  const estimate = model.estimate(point, MEDIUM);
+  const [from, to] = [compared(before.estimate), compared(estimate)];
+  const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
+  const isBetter =
+    estimate.p99Ms < Infinity &&
+    estimate.tailMs <= mostTail * before.estimate.tailMs &&
+    mayBeBetter(estimate, before);
+  return isBetter ? { point, estimate } : null;
+}
+
+function mayBeBetter(small: RangeEstimate, before: Advised): boolean {
+  return isWorthChanging(compared(before.estimate, DOUBT), compared(small, -DOUBT));
+}
+
+/**
+ * Whether a small sample at the advised range shows that a change is not worth a search of its own. That does not
+ * follow if the advice had to raise the minimum, which the change may make unnecessary.
+ */
+function isHopeless(changed: RangeModel, { cluster }: RangeQuestion, before: Advised): boolean {
+  const { point } = before;
+  return (
+    isSameMinAndHeartbeat(point, timeoutsOf(cluster)) && !mayBeBetter(changed.estimate(point, MEDIUM), before)
+  );
+}
+
+type Tried = Advised & { readonly change: Change };
+
+/** Returns the changes that may be clearly better, the best first. Changes that help alike keep their order. */
+function ranked(changes: readonly Change[], question: RangeQuestion, before: Advised): Tried[] {
+  const found: Tried[] = [];
+  for (const change of changes) {
+    const after = betterWith(change, question, before);
+    if (after === null) continue;
+    const at = found.findIndex(({ estimate }) =>
+      isWorthChanging(compared(estimate), compared(after.estimate)),
+    );
+    found.splice(at < 0 ? found.length : at, 0, { ...after, change });
+  }
+  return found;
+}
+
+/**
+ * Returns up to two changes that are clearly better than the recommended range alone and keep a stable leader, settings
+ * before hardware. After `recommendRange` for the same question, this reuses its samples.
+ *
+ * @param advised the recommended setting, with the figures that are shown for it
+ * @param size the sample behind those figures
+ */
+export function improvementsFor(
+  question: RangeQuestion,
+  advised: AdvicePoint,
+  size: SampleSize = USUAL_SAMPLE,
+): Improvement[] {
+  const { cluster } = question;
+  if (advised.heartbeatMs > advised.minMs) return [];
+  const before = { point: advised, estimate: rangeModel(cluster).estimate(advised, FINE) };
+  const promising = changesToTry(cluster).flatMap((changes) => ranked(changes, question, before));
+  const goal = goalsInForce(question);
+  const limited = { ...size, budgetEvents: undefined };
+  const offered: Improvement[] = [];
+  for (const { change, point } of promising) {
+    if (offered.length === MOST_OFFERED) break;
+    // The figures that are shown decide: their sample is larger than the search's, and includes the client load.
+    const recommended = withShownFigures(point, withChange(cluster, change), limited);
+    const isMet = (name: GoalName): boolean => meets(goal, name, recommended.outlook);
+    const keepsGoals = GOAL_NAMES.every((name) => isMet(name) || !meets(goal, name, advised.outlook));
+    const elects = recommended.outlook.p99DowntimeMs !== null;
+    if (elects && keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended)))
+      offered.push({ change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } });
+  }
+  return offered;
+}
+
+/** Returns whether the disk or the network splits the votes of a cluster's own range. */
+function splitCausesOf(cluster: ClusterDescription): readonly CauseName[] {
+  const timeouts = timeoutsOf(cluster);
+  if (timeouts.heartbeatMs > timeouts.minMs) return [];
+  const splitsOf = (varied: ClusterDescription) =>
+    uncachedModel(varied).estimate(timeouts, MEDIUM).splitVotes;
+  if (splitsOf(cluster).successes < FEWEST_SPLITS) return [];
+  return causesOf(cluster, (varied) => splitsOf(varied).value ?? 0, ['network', 'disk']);
+}
+
+/** @throws LabError as `chooseRange` does */
+export function whatHelps(question: RangeQuestion): WhatHelps {
+  const { cluster } = question;
+  const advised = withShownFigures(chooseRange(question).recommended, cluster, USUAL_SAMPLE);
+  return { improvements: improvementsFor(question, advised), splitCauses: splitCausesOf(cluster) };
+}

@@ -1,0 +1,139 @@
+import type { Distribution } from '../../../shared/delays/distribution';
+import { linkTable, type Places } from '../../../shared/delays/places';
+import {
+  drawResentAfterMs,
+  ofLoneMessage,
+  retransmissionOn,
+  nextMessageMs,
+  type Retransmission,
+} from '../../../shared/delays/retransmission';
+import { serverIds, type NodeId } from '../../../shared/basics/ids';
+import type { Environment } from '../../../shared/experiment/environment';
+import { meanContactMs, type ElectionRules } from '../../../shared/systems/elections';
+import type { Random } from '../../../node/random';
+import { drawDelayMs } from '../../../node/transport/delay';
+import { TcpStreams } from '../../../node/transport/tcpStreams';
+import { SHORTEST_DELAY_MS } from '../../simulation/delayModel';
+import { seenMs, TRUE_CLOCK } from '../../simulation/serverClock';
+
+/** The cluster, network, disks and timers of a simulated failover, independent of the system's election rules. */
+export interface FailoverEnvironment {
+  readonly nodes: number;
+  /** One-way message delay. With `places`, it applies within a site, unless that site has its own round trip. */
+  readonly latency: Distribution;
+  /** Sites of the servers. Without sites, all links have the same delay distribution. */
+  readonly places?: Places | null | undefined;
+  readonly persist: Distribution;
+  /** Delay until a server notices an expired timer, unless a message wakes it first. Defaults to none. */
+  readonly reaction?: Distribution;
+  /** Delay added to every timer, even if a message arrives in the meantime. Defaults to none. */
+  readonly timerNoise?: Distribution | undefined;
+  /** Interval of the tick on which alone a server's timers fire, ms. Defaults to none. */
+  readonly timerQuantumMs?: number | undefined;
+  /** Defaults to `shared`. The failover model does not take an offset. */
+  readonly timerPhase?: Environment['timerPhase'] | undefined;
+  /** Processing time added to heartbeats and PreVote messages, which involve no disk write. Defaults to none. */
+  readonly handling?: Distribution;
+  /** Independent probability that a message is lost; less than 1. */
+  readonly loss: number;
+  /** The leader before every crash. Defaults to the winner of the previous failover. */
+  readonly leader?: NodeId | undefined;
+  /** Servers that take no part, excluding the crashed leader. Defaults to none. */
+  readonly down?: readonly NodeId[] | undefined;
+  /** Rate of evenly spaced client commands, which reset followers' timers as heartbeats do. Defaults to 0. */
+  readonly clientLoadPerSecond?: number | undefined;
+  /** Whether the leader's last heartbeat is an extra one at a random time, as in a measurement. Defaults to false. */
+  readonly synchronisedHeartbeat?: boolean;
+}
+
+export type FailoverMessage =
+  | 'preVoteRequest'
+  | 'preVote'
+  | 'voteRequest'
+  | 'vote'
+  /** A new leader's message that carries its first entry. */
+  | 'entry'
+  | 'heartbeat'
+  | 'acknowledgement'
+  /** A reply from a later term. Other refusals change nothing, so they are not simulated. */
+  | 'refusal';
+
+/** The messages that no heartbeat or reply follows on their link. */
+const LONE: ReadonlySet<FailoverMessage> = new Set(['preVoteRequest', 'preVote', 'voteRequest', 'vote']);
+
+export class FailoverDelays {
+  /** The servers that are not down, including the leader. */
+  readonly present: readonly NodeId[];
+  readonly #environment: FailoverEnvironment;
+  readonly #random: Random;
+  /** Null unless messages travel over TCP. */
+  readonly #retransmission: ((from: NodeId, to: NodeId) => Retransmission) | null;
+  readonly #streams = new TcpStreams();
+  readonly #isLost = (): boolean => this.#environment.loss > 0 && this.#random() < this.#environment.loss;
+  readonly #linkDelay: (from: NodeId, to: NodeId) => Distribution;
+  /** The distinct clocks, starting with node 1's: one per server, one for all, or none if timers are exact. */
+  readonly #clocks: readonly { rate: 1; quantumMs: number; phaseMs: number }[];
+
+  constructor(rules: ElectionRules, environment: FailoverEnvironment, random: Random) {
+    const { nodes, down = [], timerQuantumMs = 0, timerPhase, clientLoadPerSecond = 0 } = environment;
+    this.present = serverIds(nodes).filter((node) => !down.includes(node));
+    this.#environment = environment;
+    this.#random = random;
+    const nextMs = nextMessageMs({ heartbeatMs: meanContactMs(rules), clientLoadPerSecond });
+    this.#retransmission = rules.retransmits
+      ? linkTable(environment, (delay) => retransmissionOn(delay, nextMs))
+      : null;
+    this.#linkDelay = linkTable(environment, (delay) => delay);
+    const length = timerQuantumMs === 0 ? 0 : timerPhase === 'own' ? nodes : 1;
+    this.#clocks = Array.from({ length }, () => ({ rate: 1, quantumMs: timerQuantumMs, phaseMs: 0 }));
+  }
+
+  /** Empties the links, and draws where the crash (time 0) falls between two ticks. */
+  crash(): void {
+    if (this.#retransmission !== null) this.#streams.clear();
+    for (const clock of this.#clocks) clock.phaseMs = clock.quantumMs * this.#random();
+  }
+
+  /** Draws the time from sending a message until its receiver handles it, or Infinity if it is lost. */
+  messageMs(type: FailoverMessage, from: NodeId, to: NodeId, sentMs: number): number {
+    if (this.#retransmission === null) return this.#isLost() ? Infinity : this.deliveredMs(type, from, to);
+    return this.#streams.delayMs(from * 0x100 + to, sentMs, this.deliveredMs(type, from, to), 0);
+  }
+
+  /** Like `messageMs`, for a message that is not lost for good and waits for no other. */
+  deliveredMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
+    const linkMs = Math.max(SHORTEST_DELAY_MS, drawDelayMs(this.#linkDelay(from, to), this.#random));
+    return linkMs + this.#resentAfterMs(type, from, to) + this.#handlingMs(type);
+  }
+
+  #resentAfterMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
+    if (this.#retransmission === null) return 0;
+    const usual = this.#retransmission(from, to);
+    return drawResentAfterMs(LONE.has(type) ? ofLoneMessage(usual) : usual, this.#isLost);
+  }
+
+  /** Draws a message's processing time. It is 0 for votes and vote requests, whose write time includes it. */
+  #handlingMs(type: FailoverMessage): number {
+    const { handling } = this.#environment;
+    const isVote = type === 'voteRequest' || type === 'vote';
+    return !isVote && handling !== undefined ? drawDelayMs(handling, this.#random) : 0;
+  }
+
+  writeMs(): number {
+    return drawDelayMs(this.#environment.persist, this.#random);
+  }
+
+  /** Draws the time at which a node's timer with this deadline fires. */
+  firesMs(node: NodeId, deadlineMs: number): number {
+    const { timerNoise } = this.#environment;
+    const clocks = this.#clocks;
+    const tickMs =
+      clocks.length === 0 ? deadlineMs : seenMs(deadlineMs, clocks[(node - 1) % clocks.length] ?? TRUE_CLOCK);
+    return tickMs + (timerNoise === undefined ? 0 : drawDelayMs(timerNoise, this.#random));
+  }
+
+  reactionMs(): number {
+    const { reaction } = this.#environment;
+    return reaction === undefined ? 0 : drawDelayMs(reaction, this.#random);
+  }
+}
