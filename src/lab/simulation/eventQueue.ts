@@ -17,6 +17,10 @@ export class EventQueue<Event> {
     return this.#events.length === 0 ? Infinity : (this.#times[0] ?? Infinity);
   }
 
+  get next(): Event | undefined {
+    return this.#events[0];
+  }
+
   push(atMs: number, event: Event): void {
     const order = this.#pushed++;
     let hole = this.#events.length;

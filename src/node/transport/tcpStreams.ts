@@ -15,7 +15,10 @@ export class TcpStreams {
   private readonly streams = new Map<number, Stream>();
 
   clear(): void {
-    this.streams.clear();
+    for (const stream of this.streams.values()) {
+      stream.arrivesMs = -Infinity;
+      stream.isHeldUp = false;
+    }
   }
 
   /** Starts a new connection on a link, whose messages wait for none of the earlier ones. */

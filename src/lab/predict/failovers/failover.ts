@@ -7,12 +7,12 @@ import {
   type ElectionRules,
   type Wait,
 } from '../../../shared/systems/elections';
-import { seededRandom, type Random } from '../../../node/random';
-import { EventQueue } from '../../simulation/eventQueue';
 import { FailoverDelays, type FailoverEnvironment, type FailoverMessage } from './failoverDelays';
 import { newServer, type Server } from './failoverServer';
 import { bitOf, newCampaign, sizeOf, termOutcome, type Campaign } from './failoverTerms';
 import { LastMessages } from './lastMessages';
+import { beginCrash, crashRandom } from './crashRandom';
+import { MessageQueue, type Message } from './messageQueue';
 
 export interface Failover {
   /** Time from the leader's crash until all others have heard the new leader, ms. Infinity if the cap was hit. */
@@ -34,19 +34,6 @@ export interface Failover {
 const LONGEST_IN_TIMEOUTS = 20;
 const NO_OUTCOMES: Failover['outcomes'] = [];
 
-interface Message {
-  /** `interval` is a leader's heartbeat timer, as a message to itself. */
-  readonly type: FailoverMessage | 'interval';
-  readonly from: Server;
-  readonly to: Server;
-  /** The term in which a vote is requested or granted, or else the sender's term. */
-  readonly term: number;
-  /** The sender's `Server.log` when it sent the message. */
-  readonly log: number;
-  /** The campaign to which a vote request or vote belongs. */
-  readonly campaign: Campaign | null;
-}
-
 /**
  * Simulates consecutive leader crashes in virtual time under a given system's election rules. It models the last
  * messages of the old leader, timeouts, votes, terms, and a new leader's first entry and heartbeats. `simulateTrials`
@@ -56,8 +43,7 @@ export class Failovers {
   readonly #rules: ElectionRules;
   readonly #nodes: number;
   readonly #seed: number;
-  #stream: Random;
-  readonly #random: Random = () => this.#stream();
+  #crashes = 0;
   readonly #delays: FailoverDelays;
   readonly #lastMessages: LastMessages;
   readonly #servers: readonly Server[];
@@ -67,11 +53,16 @@ export class Failovers {
   readonly #majority: number;
   readonly #capMs: number;
   readonly #fixedLeader: NodeId | undefined;
-  readonly #queue = new EventQueue<Message>();
+  readonly #queue = new MessageQueue();
   /** The campaigns of each term, starting with term 1. */
   #campaigns: Campaign[][] = [];
   /** Cached `#firstToStand`; null once a changed timer may have replaced it. */
   #first: Server | null = null;
+  /** The virtual time. It is no parameter, because V8 allocates every fraction that it passes to a function. */
+  #nowMs = NaN;
+  readonly #contactMs: number;
+  readonly #writesBeforeSending: boolean;
+  readonly #isRanked: boolean;
 
   constructor(
     rules: ElectionRules,
@@ -83,10 +74,12 @@ export class Failovers {
     this.#fixedLeader = environment.leader;
     this.#nodes = environment.nodes;
     this.#seed = seed;
-    this.#stream = seededRandom(seed);
-    this.#delays = new FailoverDelays(rules, environment, this.#random);
-    const contact = { ...rules, heartbeatMs: meanContactMs(rules) };
-    this.#lastMessages = new LastMessages(contact, environment, this.#delays, this.#random);
+    this.#delays = new FailoverDelays(rules, environment);
+    this.#contactMs = meanContactMs(rules);
+    this.#writesBeforeSending = rules.writesBeforeSending === true;
+    this.#isRanked = rules.ranked === true;
+    const contact = { ...rules, heartbeatMs: this.#contactMs };
+    this.#lastMessages = new LastMessages(contact, environment, this.#delays);
     const { present } = this.#delays;
     this.#crashed = newServer(1, rules);
     this.#anyServer = newServer(2, rules);
@@ -97,30 +90,28 @@ export class Failovers {
     this.#capMs = longestInTimeouts * Math.max(...waits.map((wait) => waitQuantile(wait, 1)));
   }
 
-  /**
-   * Simulates the next failover.
-   *
-   * @param stream selects and restarts a random stream, so that different timeouts are compared on the same draws
-   */
-  next(stream?: number): Failover {
-    if (stream !== undefined) this.#stream = seededRandom(this.#seed, stream);
+  /** Simulates the next failover. The n-th has the same random numbers under any rules, so settings differ less by chance. */
+  next(): Failover {
+    beginCrash(this.#seed, this.#crashes++);
     this.#crash();
     for (let events = 1; ; events++) {
       const first = (this.#first ??= this.#firstToStand());
+      const message = this.#queue.next();
       // On a tie, a message precedes a timeout, because it was sent earlier.
-      const nowMs = Math.min(this.#queue.nextMs, first.standsMs);
-      if (nowMs > this.#capMs) return this.#outcome(Infinity, null, first.term, events);
-      if (nowMs < this.#queue.nextMs) {
-        this.#timeOut(first, nowMs);
+      const isTimeout = message === undefined || first.standsMs < message.atMs;
+      this.#nowMs = isTimeout ? first.standsMs : message.atMs;
+      if (this.#nowMs > this.#capMs) return this.#outcome(Infinity, null, first.term, events);
+      if (isTimeout) {
+        this.#timeOut(first);
         continue;
       }
-      const message = this.#queue.pop();
-      if (message === undefined) continue;
+      const { from, to } = message;
+      this.#queue.take(message);
       // A message wakes its receiver, which handles an overdue timer first.
-      if (message.to.dueMs < nowMs) this.#timeOut(message.to, nowMs);
-      this.#receive(message, nowMs);
-      if (message.to.follows === message.from && this.#allFollow(message.from))
-        return this.#outcome(nowMs, message.from.node, message.from.term - 1, events);
+      if (to.dueMs < this.#nowMs) this.#timeOut(to);
+      this.#receive(message);
+      if (to.follows === from && this.#allFollow(from))
+        return this.#outcome(this.#nowMs, from.node, from.term - 1, events);
     }
   }
 
@@ -140,7 +131,7 @@ export class Failovers {
       newLeader,
       lostTerms,
       outcomes,
-      hasSplit: outcomes.includes('split'),
+      hasSplit: lostTerms > 0 && outcomes.includes('split'),
       events,
     };
   }
@@ -157,192 +148,195 @@ export class Failovers {
     for (const to of this.#servers) {
       to.node = present[to.rank - (to.rank - 2 < before ? 2 : 1)] ?? to.rank;
       to.rules = this.#rules.ofNodes?.[to.node - 1] ?? this.#rules;
-      to.phase = this.#random();
+      to.phase = crashRandom();
       to.term = to.behind = 0;
       to.durableMs = -Infinity;
       let received;
       do {
         if (received !== undefined) this.#lastMessages.unblock();
         received = this.#lastMessages.draw(from.node, to.node);
-        this.#hearLeader(to, from, received.heardMs);
+        this.#nowMs = received.heardMs;
+        this.#hearLeader(to, from);
         // Redraw if the server would have campaigned before the crash.
       } while (to.standsMs <= 0);
       // A unary minus would give -0, which makes V8 store every log as a heap number.
       to.log = 0 - received.missing;
-      for (const atMs of received.laterMs) {
-        const log = atMs < received.completeMs ? to.log : 0;
-        this.#queue.push(atMs, { type: 'heartbeat', from, to, term: 0, log, campaign: null });
+      for (let at = 0; at < received.laterMs.length; at++) {
+        const atMs = received.laterMs[at] ?? 0;
+        const message = this.#queue.blank('heartbeat', from, to);
+        message.log = atMs < received.completeMs ? to.log : 0;
+        message.atMs = atMs;
+        this.#queue.add(message);
       }
     }
   }
 
-  #hearLeader(server: Server, leader: Server, atMs: number): void {
+  #hearLeader(server: Server, leader: Server): void {
     const { follower, refuses } = server.rules;
     server.role = 'follower';
     server.campaign = null;
     server.follows = leader;
     server.target = 1;
-    this.#wait(server, follower, atMs);
-    server.refusesUntilMs =
-      refuses === null
-        ? -Infinity
-        : refuses === 'until-it-stands'
-          ? server.standsMs
-          : waitEndsMs(refuses, atMs, server.phase, this.#random);
+    this.#wait(server, follower);
+    if (refuses === null) server.refusesUntilMs = -Infinity;
+    else if (refuses === 'until-it-stands') server.refusesUntilMs = server.standsMs;
+    else server.refusesUntilMs = waitEndsMs(refuses, this.#nowMs, server.phase, crashRandom);
   }
 
-  #timeOut(server: Server, nowMs: number): void {
+  #timeOut(server: Server): void {
     if (server.role === 'leader') {
-      this.#checkQuorum(server, nowMs);
+      this.#checkQuorum(server);
       return;
     }
     const mayStand = this.#reachesTarget(server, server);
     server.target *= 1 - 1 / this.#nodes;
     server.follows = null;
     server.refusesUntilMs = -Infinity;
-    if (!mayStand) this.#wait(server, server.rules.candidate, nowMs);
-    else if (this.#rules.preVote) this.#ask(server, null, nowMs);
-    else this.#startTerm(server, nowMs);
+    if (!mayStand) this.#wait(server, server.rules.candidate);
+    else if (this.#rules.preVote) this.#ask(server, null);
+    else this.#startTerm(server);
   }
 
-  #startTerm(server: Server, nowMs: number): void {
-    const campaign = newCampaign((server.term += 1));
-    const ofTerm = (this.#campaigns[server.term - 1] ??= []);
-    for (const other of ofTerm) campaign.elsewhere |= other.granted;
+  #startTerm(server: Server): void {
+    server.term += 1;
+    const rivals = (this.#campaigns[server.term - 1] ??= []);
+    const campaign = newCampaign(server, rivals);
+    for (const other of rivals) campaign.elsewhere |= other.granted;
     campaign.behind = server.behind;
-    ofTerm.push(campaign);
-    this.#vote(server, campaign, nowMs);
-    this.#ask(server, campaign, nowMs);
+    rivals.push(campaign);
+    this.#vote(server, campaign);
+    this.#ask(server, campaign);
   }
 
-  #vote(voter: Server, campaign: Campaign, nowMs: number): void {
+  #vote(voter: Server, campaign: Campaign): void {
     const bit = bitOf(voter.node);
     voter.hasVoted = true;
     campaign.granted |= bit;
-    for (const { campaign: other } of this.#servers)
-      if (other?.term === campaign.term) other.elsewhere |= bit;
-    this.#write(voter, nowMs);
+    for (const other of campaign.ofTerm) if (other.candidate.campaign === other) other.elsewhere |= bit;
+    this.#write(voter);
   }
 
-  #write(server: Server, nowMs: number): void {
-    server.durableMs = Math.max(server.durableMs, nowMs + this.#delays.writeMs());
+  #write(server: Server): void {
+    const doneMs = this.#nowMs + this.#delays.writeMs();
+    if (doneMs > server.durableMs) server.durableMs = doneMs;
   }
 
   /** Asks for votes, or without a campaign for pre-votes. The timer starts at once, not after the write. */
-  #ask(server: Server, campaign: Campaign | null, nowMs: number): void {
+  #ask(server: Server, campaign: Campaign | null): void {
     server.role = campaign === null ? 'preCandidate' : 'candidate';
     server.campaign = campaign;
     server.votes = bitOf(server.node);
-    this.#wait(server, server.rules.candidate, nowMs);
-    if (campaign === null) this.#sendToAll('preVoteRequest', server, server.term + 1, nowMs);
-    else this.#sendToAll('voteRequest', server, server.term, server.durableMs);
+    this.#wait(server, server.rules.candidate);
+    if (campaign === null) this.#sendToAll('preVoteRequest', server, server.term + 1);
+    else this.#sendToAll('voteRequest', server, server.term);
   }
 
-  #wait(server: Server, wait: Wait, fromMs: number): void {
-    server.dueMs = this.#delays.firesMs(server.node, waitEndsMs(wait, fromMs, server.phase, this.#random));
-    this.#standAt(server, server.dueMs + this.#delays.reactionMs());
+  #wait(server: Server, wait: Wait): void {
+    server.standsMs = server.dueMs = waitEndsMs(wait, this.#nowMs, server.phase, crashRandom);
+    if (!this.#delays.hasExactTimers) {
+      server.dueMs = this.#delays.firesMs(server.node, server.dueMs);
+      server.standsMs = server.dueMs + this.#delays.reactionMs();
+    }
+    this.#timerChanged(server);
   }
 
-  #standAt(server: Server, atMs: number): void {
-    server.standsMs = atMs;
-    if (this.#first !== null && (server === this.#first || atMs <= this.#first.standsMs)) this.#first = null;
+  #timerChanged(server: Server): void {
+    const first = this.#first;
+    if (first !== null && (server === first || server.standsMs <= first.standsMs)) this.#first = null;
   }
 
-  #receive(message: Message, nowMs: number): void {
+  #receive(message: Message): void {
     const { type, from, to, term } = message;
-    const isLeading = to.role === 'leader' && to.term === term;
     switch (type) {
-      case 'preVoteRequest':
       case 'voteRequest':
-        this.#answerCandidate(message, nowMs);
-        return;
-      case 'preVote':
-        if (to.role === 'preCandidate' && term === to.term + 1 && this.#wins(to, from))
-          this.#startTerm(to, nowMs);
+      case 'preVoteRequest':
+        this.#answerCandidate(message);
         return;
       case 'vote':
-        if (to.role === 'candidate' && term === to.term && this.#wins(to, from)) this.#lead(to, nowMs);
+        if (to.role === 'candidate' && term === to.term && this.#wins(to, from)) this.#lead(to);
         return;
       case 'entry':
       case 'heartbeat':
-        this.#answerLeader(message, nowMs);
+        this.#answerLeader(message);
+        return;
+      case 'preVote':
+        if (to.role === 'preCandidate' && term === to.term + 1 && this.#wins(to, from)) this.#startTerm(to);
         return;
       case 'acknowledgement':
-        if (!isLeading) return;
-        from.answeredMs = nowMs;
-        if (message.log < term) this.#send('entry', to, from, term, nowMs, null);
+        if (!leads(to, term)) return;
+        from.answeredMs = this.#nowMs;
+        if (message.log < term) this.#send('entry', to, from, term, null);
         return;
       case 'refusal':
-        this.#adopt(to, term, nowMs);
+        this.#adopt(to, term);
         return;
       case 'interval':
-        if (isLeading) this.#sendHeartbeats('heartbeat', to, nowMs);
+        if (leads(to, term)) this.#sendHeartbeats('heartbeat', to);
     }
   }
 
-  #answerCandidate({ from, to, term, log, campaign }: Message, nowMs: number): void {
+  #answerCandidate({ from, to, term, log, campaign }: Message): void {
     const bit = bitOf(to.node);
-    const keepsLeader = nowMs < to.refusesUntilMs || (to.role === 'leader' && this.#rules.refuses !== null);
+    const keepsLeader =
+      this.#nowMs < to.refusesUntilMs || (to.role === 'leader' && this.#rules.refuses !== null);
     if ((keepsLeader && term > to.term) || !this.#reachesTarget(from, to)) {
       if (campaign !== null) campaign.ignored |= bit;
       return;
     }
-    if (campaign !== null) this.#adopt(to, term, nowMs);
+    if (campaign !== null) this.#adopt(to, term);
     const isFree = term > to.term || (term === to.term && !to.hasVoted);
     if (isFree && log >= to.log) {
       if (campaign !== null) {
-        this.#vote(to, campaign, nowMs);
-        this.#wait(to, to.rules.voter ?? to.rules.candidate, nowMs);
+        this.#vote(to, campaign);
+        this.#wait(to, to.rules.voter ?? to.rules.candidate);
       }
-      this.#reply(campaign === null ? 'preVote' : 'vote', to, from, term, nowMs, campaign);
+      this.#send(campaign === null ? 'preVote' : 'vote', to, from, term, campaign);
       return;
     }
     if (campaign !== null && isFree) campaign.behind = from.behind |= bit;
     else if (campaign !== null && term === to.term) campaign.elsewhere |= bit;
-    if (to.term > from.term) this.#reply('refusal', to, from, to.term, nowMs, null);
-    else this.#refuse(to, from, nowMs);
+    if (to.term > from.term) this.#send('refusal', to, from, to.term, null);
+    else this.#refuse(to, from);
   }
 
   /** Sends a refusal that changes nothing at the candidate. Over TCP, it can still hold up the messages behind it. */
-  #refuse(voter: Server, candidate: Server, nowMs: number): void {
-    if (this.#rules.retransmits)
-      this.#delays.messageMs('vote', voter.node, candidate.node, Math.max(nowMs, voter.durableMs));
+  #refuse(voter: Server, candidate: Server): void {
+    if (this.#delays.retransmits)
+      this.#delays.messageMs('vote', voter.node, candidate.node, Math.max(this.#nowMs, voter.durableMs));
   }
 
-  #answerLeader({ type, from, to, term, log }: Message, nowMs: number): void {
+  #answerLeader({ type, from, to, term, log }: Message): void {
     if (term < to.term) {
-      this.#reply('refusal', to, from, to.term, nowMs, null);
+      this.#send('refusal', to, from, to.term, null);
       return;
     }
-    this.#adopt(to, term, nowMs);
-    this.#hearLeader(to, from, nowMs);
+    this.#adopt(to, term);
+    this.#hearLeader(to, from);
     if (from === this.#crashed) to.log = Math.max(to.log, log);
     // A first entry is refused unless the follower has the entry before it. A resent one comes with all that it needs.
     if (type === 'entry' && to.log < term && (log === term || to.log >= log)) {
       to.log = term;
-      this.#write(to, nowMs);
+      this.#write(to);
     }
     // A leader acts on a reply only to resend its entry or to check its quorum.
-    if (to.log < term || this.#rules.stepsDown !== null)
-      this.#reply('acknowledgement', to, from, term, nowMs, null);
+    if (to.log < term || this.#rules.stepsDown !== null) this.#send('acknowledgement', to, from, term, null);
   }
 
   #reachesTarget(candidate: Server, voter: Server): boolean {
-    if (this.#rules.ranked !== true) return true;
-    return (this.#nodes + 1 - candidate.rank) / this.#nodes >= voter.target;
+    return !this.#isRanked || (this.#nodes + 1 - candidate.rank) / this.#nodes >= voter.target;
   }
 
-  #adopt(server: Server, term: number, nowMs: number): void {
+  #adopt(server: Server, term: number): void {
     if (term <= server.term) return;
     server.term = term;
     server.hasVoted = false;
     server.follows = null;
     server.refusesUntilMs = -Infinity;
-    this.#stepDown(server, nowMs);
+    this.#stepDown(server);
   }
 
-  #stepDown(server: Server, nowMs: number): void {
-    if (server.role === 'leader') this.#wait(server, server.rules.voter ?? server.rules.candidate, nowMs);
+  #stepDown(server: Server): void {
+    if (server.role === 'leader') this.#wait(server, server.rules.voter ?? server.rules.candidate);
     server.role = 'follower';
     server.campaign = null;
   }
@@ -351,79 +345,86 @@ export class Failovers {
     return sizeOf((server.votes |= bitOf(voter.node))) >= this.#majority;
   }
 
-  #lead(server: Server, nowMs: number): void {
+  #lead(server: Server): void {
     if (server.campaign !== null) server.campaign.isWon = true;
     server.role = 'leader';
     server.campaign = null;
-    for (const other of this.#servers) other.answeredMs = nowMs;
-    this.#awaitQuorum(server, nowMs);
-    if (this.#rules.writesBeforeSending) this.#write(server, nowMs);
-    this.#sendHeartbeats('entry', server, nowMs);
+    for (const other of this.#servers) other.answeredMs = this.#nowMs;
+    this.#awaitQuorum(server, this.#nowMs);
+    if (this.#writesBeforeSending) this.#write(server);
+    this.#sendHeartbeats('entry', server);
     server.log = server.term;
   }
 
   /** Sets a leader's timer to when it steps down unless a majority answers after `answeredMs`. */
   #awaitQuorum(leader: Server, answeredMs: number): void {
     const { stepsDown } = leader.rules;
-    leader.dueMs = stepsDown === null ? Infinity : answeredMs + waitQuantile(stepsDown, 0.5);
-    this.#standAt(leader, leader.dueMs);
+    leader.standsMs = leader.dueMs =
+      stepsDown === null ? Infinity : answeredMs + waitQuantile(stepsDown, 0.5);
+    this.#timerChanged(leader);
   }
 
-  #checkQuorum(leader: Server, nowMs: number): void {
+  #checkQuorum(leader: Server): void {
     const latestFirst = this.#servers
-      .map((server) => (server === leader ? nowMs : server.answeredMs))
+      .map((server) => (server === leader ? this.#nowMs : server.answeredMs))
       .sort((a, b) => b - a);
     this.#awaitQuorum(leader, latestFirst[this.#majority - 1] ?? -Infinity);
-    if (leader.dueMs <= nowMs) this.#stepDown(leader, nowMs);
+    if (leader.dueMs <= this.#nowMs) this.#stepDown(leader);
   }
 
-  #sendHeartbeats(type: 'entry' | 'heartbeat', leader: Server, nowMs: number): void {
-    const { term, log } = leader;
-    this.#sendToAll(type, leader, term, nowMs);
-    const next = { type: 'interval', from: leader, to: leader, term, log, campaign: null } as const;
-    this.#queue.push(this.#delays.firesMs(leader.node, nowMs + meanContactMs(this.#rules)), next);
+  #sendHeartbeats(type: 'entry' | 'heartbeat', leader: Server): void {
+    this.#sendToAll(type, leader, leader.term);
+    const timer = this.#queue.blank('interval', leader, leader);
+    timer.term = leader.term;
+    timer.atMs = this.#nowMs + this.#contactMs;
+    if (!this.#delays.hasExactTimers) timer.atMs = this.#delays.firesMs(leader.node, timer.atMs);
+    this.#queue.add(timer);
   }
 
-  #sendToAll(type: FailoverMessage, from: Server, term: number, atMs: number): void {
-    for (const to of this.#servers) if (to !== from) this.#send(type, from, to, term, atMs, from.campaign);
+  #sendToAll(type: FailoverMessage, from: Server, term: number): void {
+    for (let at = 0; at < this.#servers.length; at++) {
+      const to = this.#servers[at] ?? from;
+      if (to !== from) this.#send(type, from, to, term, from.campaign);
+    }
   }
 
-  #reply(
-    type: FailoverMessage,
-    from: Server,
-    to: Server,
-    term: number,
-    nowMs: number,
-    campaign: Campaign | null,
-  ): void {
-    if (to !== this.#crashed) this.#send(type, from, to, term, Math.max(nowMs, from.durableMs), campaign);
-  }
-
-  #send(
-    type: FailoverMessage,
-    from: Server,
-    to: Server,
-    term: number,
-    readyMs: number,
-    campaign: Campaign | null,
-  ): void {
-    const atMs = this.#rules.writesBeforeSending ? Math.max(readyMs, from.durableMs) : readyMs;
-    const tookMs = this.#delays.messageMs(type, from.node, to.node, atMs);
-    if (tookMs !== Infinity)
-      this.#queue.push(atMs + tookMs, { type, from, to, term, log: from.log, campaign });
-    else if (campaign !== null) campaign.lost |= bitOf(type === 'vote' ? from.node : to.node);
+  /** Sends a message once its sender's writes are durable. A leader's messages and pre-vote requests need not wait. */
+  #send(type: FailoverMessage, from: Server, to: Server, term: number, campaign: Campaign | null): void {
+    if (to === this.#crashed) return;
+    const needsNoWrite = type === 'entry' || type === 'heartbeat' || type === 'preVoteRequest';
+    const waits = from.durableMs > this.#nowMs && (this.#writesBeforeSending || !needsNoWrite);
+    const sentMs = waits ? from.durableMs : this.#nowMs;
+    const tookMs = this.#delays.messageMs(type, from.node, to.node, sentMs);
+    if (tookMs === Infinity) {
+      if (campaign !== null) campaign.lost |= bitOf(type === 'vote' ? from.node : to.node);
+      return;
+    }
+    const message = this.#queue.blank(type, from, to);
+    message.term = term;
+    message.log = from.log;
+    message.campaign = campaign;
+    message.atMs = sentMs + tookMs;
+    this.#queue.add(message);
   }
 
   #firstToStand(): Server {
     let first = this.#anyServer;
-    for (const server of this.#servers) if (server.standsMs < first.standsMs) first = server;
+    for (let at = 1; at < this.#servers.length; at++) {
+      const server = this.#servers[at] ?? first;
+      if (server.standsMs < first.standsMs) first = server;
+    }
     return first;
   }
 
   #allFollow(leader: Server): boolean {
     if (leader.role !== 'leader') return false;
-    for (const server of this.#servers)
+    // The last server gets its message last, so it ends most of these checks at once.
+    for (let at = this.#servers.length - 1; at >= 0; at--) {
+      const server = this.#servers[at] ?? leader;
       if (server !== leader && (server.follows !== leader || server.term !== leader.term)) return false;
+    }
     return true;
   }
 }
+
+const leads = (server: Server, term: number): boolean => server.role === 'leader' && server.term === term;

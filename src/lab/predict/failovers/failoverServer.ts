@@ -45,7 +45,7 @@ export function newServer(rank: number, rules: ElectionRules): Server {
     rank,
     node: rank,
     rules,
-    phase: 0,
+    phase: NaN,
     term: 0,
     log: 0,
     role: 'follower',
@@ -59,6 +59,6 @@ export function newServer(rank: number, rules: ElectionRules): Server {
     refusesUntilMs: -Infinity,
     durableMs: -Infinity,
     answeredMs: -Infinity,
-    target: 1,
+    target: NaN,
   };
 }

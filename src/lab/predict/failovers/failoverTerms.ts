@@ -4,7 +4,9 @@ import { FAILURE_CLASSES, type VoteFate } from '../../trial/classifyTerm';
 
 /** One server's campaign in one term. Sets of voters are bit masks, indexed by node id. */
 export interface Campaign {
-  readonly term: number;
+  readonly candidate: { readonly campaign: Campaign | null };
+  /** The campaigns of this one's term, including itself. */
+  readonly ofTerm: readonly Campaign[];
   isWon: boolean;
   /** Voters that granted their vote, including the candidate. */
   granted: number;
@@ -18,8 +20,8 @@ export interface Campaign {
   ignored: number;
 }
 
-export function newCampaign(term: number): Campaign {
-  return { term, isWon: false, granted: 0, lost: 0, elsewhere: 0, behind: 0, ignored: 0 };
+export function newCampaign(candidate: Campaign['candidate'], ofTerm: readonly Campaign[]): Campaign {
+  return { candidate, ofTerm, isWon: false, granted: 0, lost: 0, elsewhere: 0, behind: 0, ignored: 0 };
 }
 
 export const bitOf = (node: NodeId): number => 1 << node;

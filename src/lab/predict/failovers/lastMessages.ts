@@ -3,8 +3,8 @@ import { delayQuantile, medianOf } from '../../../shared/delays/delayTail';
 import { linkDelay, linkDelays, slowestLink } from '../../../shared/delays/places';
 import { resendDelays, retransmissionOn } from '../../../shared/delays/retransmission';
 import type { ElectionRules } from '../../../shared/systems/elections';
-import type { Random } from '../../../node/random';
 import type { FailoverDelays, FailoverEnvironment } from './failoverDelays';
+import { crashRandom } from './crashRandom';
 
 /** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */
 const MOST_UNDER_WAY = 40;
@@ -37,9 +37,10 @@ export class LastMessages {
   readonly #rules: ElectionRules;
   readonly #environment: FailoverEnvironment;
   readonly #delays: FailoverDelays;
-  readonly #random: Random;
   /** A delay that hardly any message exceeds. */
   readonly #slowMs: number;
+  /** The number of heartbeats that can be in flight. */
+  readonly #underWay: number;
   /** Whether no message is lost or overtaken. */
   readonly #isOrderly: boolean;
   /** Time until which nothing but the leader's messages can happen after the crash. */
@@ -48,29 +49,27 @@ export class LastMessages {
   readonly #commandsEveryMs: number;
   /** Cached `#noticeAfterMs`, indexed by the leader's and the follower's node id. */
   readonly #notices: number[][] = [];
-  readonly #received: Received = { heardMs: 0, laterMs: [], missing: 0, completeMs: Infinity };
+  readonly #received: Received = { heardMs: NaN, laterMs: [], missing: 0, completeMs: Infinity };
   /** The messages of the current draw, if later ones can wait for earlier ones. */
   #stream: Streamed[] | null;
   /** With blocking writes, when each of the last commands and all before it are durable at the leader, latest first. */
   readonly #durableMs: number[];
-  #heartbeatMs = 0;
+  #heartbeatMs = NaN;
   /** Time between the last two heartbeats. */
-  #lastGapMs = 0;
-  #commandMs = 0;
+  #lastGapMs = NaN;
+  #commandMs = NaN;
 
   constructor(
     rules: ElectionRules,
     environment: FailoverEnvironment,
-    delays: FailoverDelays,
-    random: Random,
-  ) {
+    delays: FailoverDelays) {
     const { clientLoadPerSecond = 0, loss } = environment;
     const againMs = rules.retransmits === true ? longestResendMs(rules.heartbeatMs, environment) : 0;
     this.#rules = rules;
     this.#environment = environment;
     this.#delays = delays;
-    this.#random = random;
     this.#slowMs = delayQuantile(0.999, slowestLink(environment)) + againMs;
+    this.#underWay = Math.min(MOST_UNDER_WAY, Math.ceil(this.#slowMs / rules.heartbeatMs));
     const links = linkDelays(environment);
     this.#isOrderly = loss === 0 && links.every(({ kind }) => kind === 'fixed');
     this.#stream = rules.retransmits === true && !this.#isOrderly ? [] : null;
@@ -84,11 +83,11 @@ export class LastMessages {
   /** Draws where the crash falls between two heartbeats and between two commands, uniformly. */
   crash(): void {
     const { heartbeatMs } = this.#rules;
-    this.#heartbeatMs = -heartbeatMs * this.#random();
+    this.#heartbeatMs = -heartbeatMs * crashRandom();
     // If every message arrives, and in order, only the last heartbeat counts.
     const isExtra = this.#environment.synchronisedHeartbeat === true && !this.#isOrderly;
-    this.#lastGapMs = heartbeatMs * (isExtra ? this.#random() : 1);
-    if (this.#commandsEveryMs < Infinity) this.#commandMs = -this.#commandsEveryMs * this.#random();
+    this.#lastGapMs = heartbeatMs * (isExtra ? crashRandom() : 1);
+    if (this.#commandsEveryMs < Infinity) this.#commandMs = -this.#commandsEveryMs * crashRandom();
     let durableMs = -Infinity;
     for (let before = this.#durableMs.length - 1; before >= 0; before--) {
       const writtenMs = this.#commandMs - before * this.#commandsEveryMs + this.#delays.writeMs();
@@ -108,11 +107,10 @@ export class LastMessages {
     received.heardMs = -Infinity;
     if (received.laterMs.length > 0) received.laterMs.length = 0;
     received.missing = 0;
-    let sentMs = heartbeatsApart ? -heartbeatMs * this.#random() : this.#heartbeatMs;
-    const underWay = Math.min(MOST_UNDER_WAY, Math.ceil(this.#slowMs / heartbeatMs));
+    let sentMs = heartbeatsApart ? -heartbeatMs * crashRandom() : this.#heartbeatMs;
     for (
       let before = 0;
-      before <= underWay || this.#mayMatter(sentMs, before) || this.#isSilent();
+      before <= this.#underWay || this.#mayMatter(sentMs, before) || this.#isSilent();
       before++
     ) {
       this.#send(leader, follower, sentMs);
@@ -168,7 +166,7 @@ export class LastMessages {
   #send(leader: NodeId, follower: NodeId, sentMs: number, isCommand = false): boolean {
     const leavesMs = this.#leavesMs(sentMs);
     if (leavesMs > 0) return true;
-    if (this.#stream === null && this.#random() < this.#environment.loss) return false;
+    if (this.#stream === null && crashRandom() < this.#environment.loss) return false;
     const atMs = leavesMs + this.#delays.deliveredMs('heartbeat', leader, follower);
     this.#stream?.push({ sentMs, atMs, isCommand });
     this.#arrive(atMs);
