@@ -40,7 +40,7 @@ import type {
   ThesisWanComparison,
   ThesisWanRequest,
 } from '../../src/shared/reference/reference';
-import { expectedSpurious } from '../../src/lab/predict/spurious/expectedSpurious';
+import { expectedSpurious } from '../../src/lab/predict/expectedSpurious';
 import { RunCatalog } from '../../src/lab/runs/catalog';
 import { REFERENCES } from '../../src/tools/reproduce/referenceCalls';
 import { agreementOfRun } from '../../src/lab/predict/runAgreement';

@@ -11,7 +11,7 @@ import type {
   SweepProgress,
 } from '../../src/shared/sweep/sweepData';
 import type { SweepMachine } from '../../src/shared/sweep/machines';
-import { expectedSpuriousPerDay } from '../../src/lab/predict/spurious/expectedSpurious';
+import { expectedSpuriousPerDay } from '../../src/lab/predict/expectedSpurious';
 import { cellOf, gridSize, valuesOf } from '../../src/shared/sweep/grid';
 import type { Sweep } from '../../src/shared/sweep/sweep';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';

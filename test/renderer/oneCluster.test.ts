@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { forecastFor } from '../../src/lab/predict/forecast';
 import { recommendRange } from '../../src/lab/predict/choice/recommendRange';
-import { shownFigures } from '../../src/lab/predict/failovers/shownFigures';
+import { shownFigures } from '../../src/lab/predict/shownFigures';
 import { simulateTrials } from '../../src/lab/simulation/simulateTrials';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../src/renderer/state/advisor/environment';
 import { withLiveSettings } from '../../src/renderer/state/advisor/liveEnvironment';

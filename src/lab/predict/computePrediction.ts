@@ -9,7 +9,7 @@ import { NO_DEADLINE } from '../../shared/predict/unstatedTraits';
 import { requireEnoughNodes } from '../trial/requireQuorum';
 import { coreCrashes } from './failovers/coreCrashes';
 import { crashExperiment } from './failovers/crashExperiment';
-import { expectedSpurious } from './spurious/expectedSpurious';
+import { expectedSpurious } from './expectedSpurious';
 import {
   addedDelayMs,
   machineAssumptions,

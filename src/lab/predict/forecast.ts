@@ -9,12 +9,12 @@ import type { Risks, Stability } from '../../shared/predict/stability';
 import { hasCoreOnlySetting } from '../../shared/predict/unpredicted';
 import { majorityOf } from '../../shared/basics/ids';
 import { isJudged } from '../../shared/settings/settings';
-import { expectedSpuriousPerDay } from './spurious/expectedSpurious';
+import { expectedSpuriousPerDay } from './expectedSpurious';
 import { USUAL_SAMPLE } from './failovers/predictedCrashes';
 import { predictSystem } from './predictSystem';
-import { jitterCaveat, rateCaveatsOf, ticksTogether } from './failovers/rateCaveats';
+import { jitterCaveat, rateCaveatsOf, ticksTogether } from './rateCaveats';
 import type { SampleSize } from './failovers/sampleSize';
-import { badDayOf, shownFigures } from './failovers/shownFigures';
+import { badDayOf, shownFigures } from './shownFigures';
 import { stabilityIn, stabilityOf } from './choice/stability';
 
 /** Simulated crashes that the rows of a table share, so that many of them still take only a few seconds. */

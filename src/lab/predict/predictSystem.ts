@@ -7,7 +7,7 @@ import { SYSTEMS, type SystemId } from '../../shared/systems';
 import { leastStable } from '../../shared/systems/elections';
 import { crashCaveat, type SystemSetting } from '../../shared/systems/system';
 import { systemSetting } from '../../shared/systems/measured';
-import { expectedSpurious } from './spurious/expectedSpurious';
+import { expectedSpurious } from './expectedSpurious';
 import { systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
 import { failoverEnvironment } from './failovers/predictedCrashes';
 import { whyTooFew } from './failovers/sampleSize';

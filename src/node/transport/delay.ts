@@ -25,7 +25,11 @@ export function drawDelayMs(distribution: Distribution, random: Random, normal =
     case 'histogram':
       return histogramQuantile(random(), distribution.buckets);
     case 'spikes':
-      return drawDelayMs(random() < distribution.share ? distribution.spike : distribution.usual, random, normal);
+      return drawDelayMs(
+        random() < distribution.share ? distribution.spike : distribution.usual,
+        random,
+        normal,
+      );
     default:
       return unreachable(distribution);
   }

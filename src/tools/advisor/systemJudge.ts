@@ -23,7 +23,7 @@ import type { SystemSetting } from '../../shared/systems/system';
 import type { Demands } from '../../lab/predict/spurious/demands';
 import { systemFailureCases, type FailureCases } from '../../lab/predict/spurious/failureCases';
 import { failoverEnvironment } from '../../lab/predict/failovers/predictedCrashes';
-import { causesOf, causesOfElections } from '../../lab/predict/spurious/removedInputs';
+import { causesOf, causesOfElections } from '../../lab/predict/removedInputs';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/failovers/simulateFailovers';
 import { SpuriousModel } from '../../lab/predict/spurious/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/spurious/stallModel';

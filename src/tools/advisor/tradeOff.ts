@@ -11,7 +11,7 @@ import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
 import { unstatedTraits } from '../../shared/predict/unstatedTraits';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
 import { addsPreVote } from '../../shared/systems/system';
-import { FINE } from '../../lab/predict/failovers/rangeSample';
+import { FINE } from '../../lab/predict/failovers/crashSample';
 import { RangeSearch } from '../../lab/predict/choice/rangeSearch';
 import { rangeModel } from '../../lab/predict/choice/recommendRange';
 import { isUnproven } from './bestSetting';

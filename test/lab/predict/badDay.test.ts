@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
-import { badDayOf } from '../../../src/lab/predict/failovers/shownFigures';
+import { badDayOf } from '../../../src/lab/predict/shownFigures';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { badDayBlocks, badDayInWords } from '../../../src/shared/blocks/adviceBlocks';

@@ -3,7 +3,7 @@ import { SpuriousModel } from '../../../src/lab/predict/spurious/spuriousModel';
 import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/spurious/expectedSpurious';
+import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { ASSUMED_WRITE } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

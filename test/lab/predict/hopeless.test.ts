@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it, onTestFinished } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { shownFigures } from '../../../src/lab/predict/failovers/shownFigures';
+import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { VirtualCluster } from '../../../src/lab/simulation/virtualCluster';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { describeCluster } from '../../../src/shared/predict/description';

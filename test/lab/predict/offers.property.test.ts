@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { crashExperiment } from '../../../src/lab/predict/failovers/crashExperiment';
 import { improvementsFor } from '../../../src/lab/predict/choice/improvements';
 import { chooseRange } from '../../../src/lab/predict/choice/recommendRange';
-import { withShownFigures } from '../../../src/lab/predict/failovers/shownFigures';
+import { withShownFigures } from '../../../src/lab/predict/shownFigures';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { cached } from '../../../src/shared/basics/cache';

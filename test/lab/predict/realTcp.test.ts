@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { expectedSpurious } from '../../../src/lab/predict/spurious/expectedSpurious';
+import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
 import { rangeModel } from '../../../src/lab/predict/choice/recommendRange';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { describeCluster, describeExperiment, describeLive } from '../../../src/shared/predict/description';

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { shownFigures } from '../../../src/lab/predict/failovers/shownFigures';
+import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { stabilityIn } from '../../../src/lab/predict/choice/stability';
 import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { stabilityRules } from '../../../src/lab/predict/electionRules';
-import { causesOfElections } from '../../../src/lab/predict/spurious/removedInputs';
+import { causesOfElections } from '../../../src/lab/predict/removedInputs';
 import { SpuriousModel } from '../../../src/lab/predict/spurious/spuriousModel';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
-import { expectedSpurious } from '../../../src/lab/predict/spurious/expectedSpurious';
+import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
 import { SpuriousModel } from '../../../src/lab/predict/spurious/spuriousModel';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { poissonInterval } from '../../../src/lab/statistics/poisson';

@@ -1,7 +1,7 @@
 // @module-tag slow
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { expectedSpurious } from '../../../src/lab/predict/spurious/expectedSpurious';
+import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { describeExperiment } from '../../../src/shared/predict/description';

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stabilityRules } from '../../../src/lab/predict/electionRules';
-import { ROUGH } from '../../../src/lab/predict/failovers/rangeSample';
+import { ROUGH } from '../../../src/lab/predict/failovers/crashSample';
 import { chooseRange, rangeModel, recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { SpuriousModel } from '../../../src/lab/predict/spurious/spuriousModel';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';

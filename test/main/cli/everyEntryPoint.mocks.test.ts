@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, vi } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/spurious/expectedSpurious';
+import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
 import { forecastFor, forecastOf } from '../../../src/lab/predict/forecast';
 import { agreementOfRun } from '../../../src/lab/predict/runAgreement';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';

@@ -6,7 +6,7 @@ import { majorityOf } from '../../../shared/basics/ids';
 import { MAX_LOSS, withTimeouts, type MinAndHeartbeat } from '../../../shared/predict/advice';
 import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';
-import { RangeSample, STAGES } from '../failovers/rangeSample';
+import { RangeSample, STAGES } from '../failovers/crashSample';
 
 /** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
 

@@ -19,12 +19,12 @@ import { withChange, withNeededCheckQuorum, type WhatHelps } from '../../../shar
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from '../failovers/predictedCrashes';
-import type { RangeModel } from './rangeModel';
-import { FINE, MEDIUM, type RangeEstimate } from '../failovers/rangeSample';
+import type { RangeModel } from './widths';
+import { FINE, MEDIUM, type RangeEstimate } from '../failovers/crashSample';
 import { chooseRange, rangeModel, uncachedModel } from './recommendRange';
-import { causesOf } from '../spurious/removedInputs';
+import { causesOf } from '../removedInputs';
 import type { SampleSize } from '../failovers/sampleSize';
-import { withShownFigures } from '../failovers/shownFigures';
+import { withShownFigures } from '../shownFigures';
 
 /**
  * This file tries single changes to a cluster (docs/advisor.md). Each gets a range of its own, by the same rule and on

@@ -15,10 +15,10 @@ import { asSystemHasThem } from '../../../shared/systems/measured';
 import { electionRules } from '../electionRules';
 import { crashesIfAny, failoverEnvironment, USUAL_SAMPLE } from '../failovers/predictedCrashes';
 import { predictSystem } from '../predictSystem';
-import { withWidth } from './rangeModel';
+import { withWidth } from './widths';
 import { chooseRange, rangeModel } from './recommendRange';
 import { FEWEST_CRASHES, type SampleSize } from '../failovers/sampleSize';
-import { shownFigures } from '../failovers/shownFigures';
+import { shownFigures } from '../shownFigures';
 import { modelledCrashes } from '../failovers/simulateFailovers';
 
 /** Split vote rate at which a tuning curve starts. The curve starts at the current range if that is narrower. */

@@ -26,8 +26,8 @@ import { isNarrow, preferredRange, type RangeResult } from '../../../shared/resu
 import type { Demands } from '../spurious/demands';
 import { survivesPauseMs } from '../spurious/stallModel';
 import { minimumsFrom, timingsToTry } from './timingsToTry';
-import { withWidth, type RangeModel } from './rangeModel';
-import { FINE, ROUGH } from '../failovers/rangeSample';
+import { withWidth, type RangeModel } from './widths';
+import { FINE, ROUGH } from '../failovers/crashSample';
 
 /** Safety margin: a changed setting aims for this fraction of the limit on split votes or spurious elections. */
 const MARGIN = 1 / 2;

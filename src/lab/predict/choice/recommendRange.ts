@@ -27,14 +27,14 @@ import { unstatedTraits, type WithoutTraits } from '../../../shared/predict/unst
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
 import { sendsWrites } from '../electionRules';
 import { USUAL_SAMPLE } from '../failovers/predictedCrashes';
-import { RangeModel } from './rangeModel';
-import { FINE } from '../failovers/rangeSample';
+import { RangeModel } from './widths';
+import { FINE } from '../failovers/crashSample';
 import { RangeSearch, type Choice } from './rangeSearch';
 import { recommendationInWords, tradeOf, type JitteredChoice, type Instabilities } from './rangeWords';
-import { jitterCaveat } from '../failovers/rateCaveats';
-import { causesOfElections } from '../spurious/removedInputs';
+import { jitterCaveat } from '../rateCaveats';
+import { causesOfElections } from '../removedInputs';
 import type { SampleSize } from '../failovers/sampleSize';
-import { badDayOf, withShownFigures } from '../failovers/shownFigures';
+import { badDayOf, withShownFigures } from '../shownFigures';
 
 /** Maximum samples in the cached model, which bounds its memory to a few tens of MB. */
 const MOST_SAMPLES = 600;

@@ -15,11 +15,11 @@ import type { Stability } from '../../../shared/predict/stability';
 import { traitsNamedBy } from '../../../shared/predict/unstatedTraits';
 import { SHORTEST_USUAL_TIMEOUT_MS, type ElectionRules } from '../../../shared/systems/elections';
 import { stabilityRules } from '../electionRules';
-import { spuriousRate } from '../spurious/expectedSpurious';
+import { spuriousRate } from '../expectedSpurious';
 import { isFragile } from './fragility';
 import { FailureCases, systemFailureCases } from '../spurious/failureCases';
 import { minimumsFrom, timingsToTry } from './timingsToTry';
-import { usualVoteMs, withWidth } from './rangeModel';
+import { usualVoteMs, withWidth } from './widths';
 import { SpuriousRates } from '../spurious/spuriousModel';
 import { survivesPauseMs } from '../spurious/stallModel';
 

@@ -59,10 +59,7 @@ export class LastMessages {
   #lastGapMs = NaN;
   #commandMs = NaN;
 
-  constructor(
-    rules: ElectionRules,
-    environment: FailoverEnvironment,
-    delays: FailoverDelays) {
+  constructor(rules: ElectionRules, environment: FailoverEnvironment, delays: FailoverDelays) {
     const { clientLoadPerSecond = 0, loss } = environment;
     const againMs = rules.retransmits === true ? longestResendMs(rules.heartbeatMs, environment) : 0;
     this.#rules = rules;

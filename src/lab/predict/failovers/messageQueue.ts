@@ -52,7 +52,15 @@ export class MessageQueue {
 
   /** Returns a message of term 0, to be completed and given to `add` before the next one. */
   blank(type: Message['type'], from: Server, to: Server): Message {
-    const message = (this.#messages[this.#end] ??= { type, from, to, term: 0, log: 0, campaign: null, atMs: NaN });
+    const message = (this.#messages[this.#end] ??= {
+      type,
+      from,
+      to,
+      term: 0,
+      log: 0,
+      campaign: null,
+      atMs: NaN,
+    });
     message.type = type;
     message.from = from;
     message.to = to;

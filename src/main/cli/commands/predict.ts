@@ -4,7 +4,7 @@ import { predictSetting } from '../../../lab/predict/predictSystem';
 import { coreCrashes } from '../../../lab/predict/failovers/coreCrashes';
 import { crashExperiment } from '../../../lab/predict/failovers/crashExperiment';
 import { improvementsFor } from '../../../lab/predict/choice/improvements';
-import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/failovers/rateCaveats';
+import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
 import { adviseRange, recommendRange } from '../../../lab/predict/choice/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
 import { machineSettingsOf } from '../../../shared/cluster/machineSettings';

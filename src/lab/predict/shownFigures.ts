@@ -1,20 +1,20 @@
-import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
-import { splitProbability } from '../../../shared/cluster/splitProbability';
-import { medianOf } from '../../../shared/delays/delayTail';
-import { typicalLink } from '../../../shared/delays/places';
+import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
+import { splitProbability } from '../../shared/cluster/splitProbability';
+import { medianOf } from '../../shared/delays/delayTail';
+import { typicalLink } from '../../shared/delays/places';
 import {
   withTimeouts,
   type AdvicePoint,
   type BadDay,
   type FailoverFigures,
-} from '../../../shared/predict/advice';
-import type { ClusterDescription } from '../../../shared/predict/description';
-import { likelySplitShare } from '../../../shared/predict/predictedRate';
-import { onBadDay } from '../../../shared/results/rangeRule';
-import { stabilityRules } from '../electionRules';
-import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
-import type { SampleSize } from './sampleSize';
-import { SpuriousModel } from '../spurious/spuriousModel';
+} from '../../shared/predict/advice';
+import type { ClusterDescription } from '../../shared/predict/description';
+import { likelySplitShare } from '../../shared/predict/predictedRate';
+import { onBadDay } from '../../shared/results/rangeRule';
+import { stabilityRules } from './electionRules';
+import { crashesIfAny, USUAL_SAMPLE } from './failovers/predictedCrashes';
+import type { SampleSize } from './failovers/sampleSize';
+import { SpuriousModel } from './spurious/spuriousModel';
 
 /** Returns the split votes and downtime that are shown for a cluster. */
 export function shownFigures(cluster: ClusterDescription, size = USUAL_SAMPLE): FailoverFigures {

@@ -1,11 +1,11 @@
-import type { Proportion } from '../../../shared/basics/estimates';
-import { mostJitterMs, USUAL_JITTER, withUsualJitter } from '../../../shared/delays/jitter';
-import type { Environment } from '../../../shared/experiment/environment';
-import type { ClusterDescription } from '../../../shared/predict/description';
-import type { SimulatedCrashes } from '../../../shared/predict/prediction';
-import type { RateCaveats } from '../../../shared/predict/rateCaveats';
-import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
-import type { SampleSize } from './sampleSize';
+import type { Proportion } from '../../shared/basics/estimates';
+import { mostJitterMs, USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
+import type { Environment } from '../../shared/experiment/environment';
+import type { ClusterDescription } from '../../shared/predict/description';
+import type { SimulatedCrashes } from '../../shared/predict/prediction';
+import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import { crashesIfAny, USUAL_SAMPLE } from './failovers/predictedCrashes';
+import type { SampleSize } from './failovers/sampleSize';
 
 /** Jitter is worth a line if it multiplies the split-vote rate by `times` and adds `points` to it. */
 const NOTABLE = { times: 2, points: 0.01 };

@@ -28,7 +28,7 @@ import { excessPerDay, harshestVariants, type Demands } from '../spurious/demand
 import { stabilityRules } from '../electionRules';
 import { fragileWidthMs } from './fragility';
 import { FailureCases } from '../spurious/failureCases';
-import { RangeSample, ROUGH, STAGES, type RangeEstimate } from '../failovers/rangeSample';
+import { RangeSample, ROUGH, STAGES, type RangeEstimate } from '../failovers/crashSample';
 import { SpuriousModel } from '../spurious/spuriousModel';
 import { survivesPauseMs } from '../spurious/stallModel';
 

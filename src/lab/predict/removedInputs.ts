@@ -1,14 +1,14 @@
-import { cached } from '../../../shared/basics/cache';
-import { unreachable } from '../../../shared/basics/errors';
-import { NO_DELAY, type Distribution } from '../../../shared/delays/distribution';
-import { withLinkDelays } from '../../../shared/delays/places';
-import { scaledDelay } from '../../../shared/delays/scaledDelay';
-import { DEFAULT_GOAL } from '../../../shared/predict/advice';
-import { CAUSES, mainCauses, type CauseName } from '../../../shared/predict/causes';
-import type { ClusterDescription } from '../../../shared/predict/description';
-import type { ElectionRules } from '../../../shared/systems/elections';
-import { stabilityRules } from '../electionRules';
-import { SpuriousModel } from './spuriousModel';
+import { cached } from '../../shared/basics/cache';
+import { unreachable } from '../../shared/basics/errors';
+import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { withLinkDelays } from '../../shared/delays/places';
+import { scaledDelay } from '../../shared/delays/scaledDelay';
+import { DEFAULT_GOAL } from '../../shared/predict/advice';
+import { CAUSES, mainCauses, type CauseName } from '../../shared/predict/causes';
+import type { ClusterDescription } from '../../shared/predict/description';
+import type { ElectionRules } from '../../shared/systems/elections';
+import { stabilityRules } from './electionRules';
+import { SpuriousModel } from './spurious/spuriousModel';
 
 /** This file finds causes by predicting a cluster again without one of its inputs. */
 
