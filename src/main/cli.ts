@@ -1,3 +1,4 @@
+import { enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 import { setupStreams } from '../terminal/io/streams';
 import { BUILT_FROM_COMMIT, VERSION } from '../service/version';
@@ -13,6 +14,7 @@ if (words[0] === '--version' || words[0] === '-v') {
   const from = BUILT_FROM_COMMIT === null ? '' : ` built from ${BUILT_FROM_COMMIT}`;
   process.stdout.write(`raft-lab/${VERSION} ${machine}${from}\n`);
 } else {
+  enableCompileCache();
   const { runCli } = await import('./cli/main');
   const { runAsProcess } = await import('../terminal/io/interrupt');
   await runAsProcess(() =>

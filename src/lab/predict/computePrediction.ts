@@ -17,7 +17,7 @@ import {
   timedCluster,
   type RunningCluster,
 } from './machineModel';
-import { predictedCrashes } from './failovers/predictedCrashes';
+import { predictedCrashes } from './shownFigures';
 import { predictSystem } from './predictSystem';
 import { whyTooFew, type SampleSize } from './failovers/sampleSize';
 import { electionModel, floorDowntimeMs, meanDowntimeMs, theoryAssumptions } from '../statistics/theory';

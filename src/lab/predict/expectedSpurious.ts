@@ -14,9 +14,9 @@ import { unequalParts } from '../../shared/predict/unpredicted';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { awaitsFollowersWrites, type ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
-import { SpuriousRates } from './spurious/spuriousModel';
 import { measuredElectionsPerDay, survivesPauseMs } from './spurious/stallModel';
 import { heartbeatDelay, type RunningCluster } from './machineModel';
+import { modelOf } from './clusterModel';
 
 const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.duration.meanMs} ms on average`;
 
@@ -114,5 +114,5 @@ export function expectedSpuriousPerDay(experiment: Experiment): number | null {
 
 /** Computes the spurious election rate, or null if every message is lost. */
 export function spuriousRate(cluster: ClusterDescription, elections: ElectionRules): SpuriousRate | null {
-  return cluster.loss === 1 ? null : new SpuriousRates(cluster).rate(elections);
+  return cluster.loss === 1 ? null : modelOf(cluster).spurious().rate(elections);
 }

@@ -10,10 +10,9 @@ import { hasCoreOnlySetting } from '../../shared/predict/unpredicted';
 import { majorityOf } from '../../shared/basics/ids';
 import { isJudged } from '../../shared/settings/settings';
 import { expectedSpuriousPerDay } from './expectedSpurious';
-import { USUAL_SAMPLE } from './failovers/predictedCrashes';
 import { predictSystem } from './predictSystem';
 import { jitterCaveat, rateCaveatsOf, ticksTogether } from './rateCaveats';
-import type { SampleSize } from './failovers/sampleSize';
+import { USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
 import { badDayOf, shownFigures } from './shownFigures';
 import { stabilityIn, stabilityOf } from './choice/stability';
 

@@ -9,9 +9,8 @@ import { crashCaveat, type SystemSetting } from '../../shared/systems/system';
 import { systemSetting } from '../../shared/systems/measured';
 import { expectedSpurious } from './expectedSpurious';
 import { systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
-import { failoverEnvironment } from './failovers/predictedCrashes';
 import { whyTooFew } from './failovers/sampleSize';
-import { modelledCrashes } from './failovers/simulateFailovers';
+import { modelOf } from './clusterModel';
 
 /** Evenly spaced samples of timer lateness, ms. Other systems sleep in whole milliseconds, so are up to 1 ms late. */
 const OVERSLEPT_MS = [0.1, 0.3, 0.5, 0.7, 0.9];
@@ -53,8 +52,7 @@ export function predictSetting(
     return { theory, assumptions, spurious: { rate: null, basis: assumptions }, simulated: null };
   }
   const votesMs = timedCluster(running)?.measured.voteDelaySpreadMs?.map((ms) => Math.max(0, ms)) ?? [];
-  const environment = {
-    ...failoverEnvironment({ ...cluster, synchronisedHeartbeat: false }),
+  const measured = {
     clientLoadPerSecond: plainLoad(cluster).clientLoadPerSecond,
     // Measured time from one member's decision until another handles its message, excluding the link's delay.
     persist: votesMs.length > 0 ? delayOf(votesMs) : cluster.persist,
@@ -70,7 +68,10 @@ export function predictSetting(
   // The members report no heartbeat delays, so an ideal machine is assumed.
   const spurious = expectedSpurious(cluster, null, leastStable(setting.elections));
   if (elections === 0) return { theory, assumptions, spurious, simulated: null };
-  const simulated = modelledCrashes(setting.elections, environment, { elections, seed, budgetEvents });
+  const simulated = modelOf({ ...cluster, synchronisedHeartbeat: false })
+    .sample(setting.elections, seed, measured)
+    .take({ elections, seed, budgetEvents })
+    .simulated();
   const tooFew = whyTooFew(simulated.summary.trials, elections);
   return tooFew === null
     ? { theory, assumptions, spurious, simulated }

@@ -4,8 +4,8 @@ import type { Environment } from '../../shared/experiment/environment';
 import type { ClusterDescription } from '../../shared/predict/description';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
-import { crashesIfAny, USUAL_SAMPLE } from './failovers/predictedCrashes';
-import type { SampleSize } from './failovers/sampleSize';
+import { USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
+import { crashesIfAny } from './shownFigures';
 
 /** Jitter is worth a line if it multiplies the split-vote rate by `times` and adds `points` to it. */
 const NOTABLE = { times: 2, points: 0.01 };

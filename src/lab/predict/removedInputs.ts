@@ -8,7 +8,7 @@ import { CAUSES, mainCauses, type CauseName } from '../../shared/predict/causes'
 import type { ClusterDescription } from '../../shared/predict/description';
 import type { ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
-import { SpuriousModel } from './spurious/spuriousModel';
+import { modelOf } from './clusterModel';
 
 /** This file finds causes by predicting a cluster again without one of its inputs. */
 
@@ -67,7 +67,7 @@ export function causesOfElections(
   cluster: ClusterDescription,
   rules: ElectionRules = stabilityRules(cluster),
 ): readonly CauseName[] {
-  const perDay = (varied: ClusterDescription): number => new SpuriousModel(varied).rate(rules).perDay;
+  const perDay = (varied: ClusterDescription): number => modelOf(varied).spurious().rate(rules).perDay;
   const ideal = CAUSES.reduce((left, cause) => withLess(left, cause, 0), cluster);
   return perDay(ideal) > DEFAULT_GOAL.spuriousPerDay ? [] : causesOf(cluster, perDay);
 }

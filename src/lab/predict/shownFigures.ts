@@ -1,7 +1,9 @@
+import { cached, LruCache } from '../../shared/basics/cache';
+import { LabError } from '../../shared/basics/errors';
+import { canonical } from '../../shared/basics/same';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
-import { splitProbability } from '../../shared/cluster/splitProbability';
+import { splitFormula } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
-import { typicalLink } from '../../shared/delays/places';
 import {
   withTimeouts,
   type AdvicePoint,
@@ -10,22 +12,53 @@ import {
 } from '../../shared/predict/advice';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
+import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import { onBadDay } from '../../shared/results/rangeRule';
+import { modelOf, sampleOf } from './clusterModel';
 import { stabilityRules } from './electionRules';
-import { crashesIfAny, USUAL_SAMPLE } from './failovers/predictedCrashes';
-import type { SampleSize } from './failovers/sampleSize';
-import { SpuriousModel } from './spurious/spuriousModel';
+import { coreCrashes, needsCore } from './failovers/coreCrashes';
+import { crashExperiment } from './failovers/crashExperiment';
+import { USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
+
+/** This file is the only source of the predicted figures that are shown for a setting of the built-in nodes. */
+
+/** The Raft core's results, which cannot grow. A failure is kept too, because it costs as much. */
+const ofCore = new LruCache<SimulatedCrashes | LabError>(8);
+
+/**
+ * Simulates leader crashes with the failover model, or on the Raft core where the two would differ.
+ *
+ * @throws LabError `bad-argument` if no leader lasts until its crash
+ */
+export function predictedCrashes(cluster: ClusterDescription, size = USUAL_SAMPLE): SimulatedCrashes {
+  const crashes = crashesOrFailure(cluster, size);
+  if (crashes instanceof LabError) throw crashes;
+  return crashes;
+}
+
+/** Like `predictedCrashes`, but returns null if no leader lasts until its crash. */
+export function crashesIfAny(cluster: ClusterDescription, size = USUAL_SAMPLE): SimulatedCrashes | null {
+  const crashes = crashesOrFailure(cluster, size);
+  return crashes instanceof LabError ? null : crashes;
+}
+
+function crashesOrFailure(cluster: ClusterDescription, size: SampleSize): SimulatedCrashes | LabError {
+  if (!needsCore(cluster)) return sampleOf(cluster, size.seed).take(size).simulated();
+  const experiment = crashExperiment(cluster, { trials: size.elections, seed: size.seed });
+  return cached(ofCore, `${size.budgetEvents} ${canonical(experiment)}`, () => {
+    try {
+      return coreCrashes(experiment, size, size.budgetEvents !== Infinity);
+    } catch (error) {
+      if (error instanceof LabError) return error;
+      throw error;
+    }
+  });
+}
 
 /** Returns the split votes and downtime that are shown for a cluster. */
 export function shownFigures(cluster: ClusterDescription, size = USUAL_SAMPLE): FailoverFigures {
-  const { nodes, down } = cluster;
   const summary = crashesIfAny(cluster, size)?.summary;
-  const formula = splitProbability({
-    servers: nodes,
-    alive: nodes - 1 - down.length,
-    latencyMs: medianOf(typicalLink(cluster)),
-    widthMs: cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs,
-  });
+  const formula = splitFormula(cluster);
   // Votes that are still in flight when the simulation gives up do not count as split there.
   const simulated = formula === 1 && summary?.capped === summary?.trials ? undefined : summary?.splitVoteRate;
   return {
@@ -53,6 +86,6 @@ export function badDayOf(cluster: ClusterDescription, size = USUAL_SAMPLE): BadD
   return {
     writeMs: medianOf(slower.persist),
     ...shownFigures(slower, { ...size, elections: Math.min(size.elections, BAD_DAY_CRASHES) }),
-    spuriousPerDay: new SpuriousModel(slower).rate(stabilityRules(slower)).perDay,
+    spuriousPerDay: modelOf(slower).spurious().rate(stabilityRules(slower)).perDay,
   };
 }

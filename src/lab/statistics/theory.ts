@@ -2,7 +2,7 @@ import { medianOf } from '../../shared/delays/delayTail';
 import { majorityOf } from '../../shared/basics/ids';
 import { hasEqualLinks, linkDelays, slowestLink, typicalLink } from '../../shared/delays/places';
 import type { ClusterSettings } from '../../shared/cluster/settings';
-import { splitProbability } from '../../shared/cluster/splitProbability';
+import { splitModelOf, splitProbability, type SplitModel } from '../../shared/cluster/splitProbability';
 import { hasClients } from '../../shared/cluster/load';
 
 /**
@@ -18,14 +18,10 @@ export interface TimeoutRange {
 }
 
 /** The inputs of the election formulas: a cluster that has lost its leader. */
-export interface ElectionModel extends TimeoutRange {
-  /** Cluster size, including crashed servers. */
-  readonly servers: number;
-  readonly latencyMs: number;
+export interface ElectionModel extends TimeoutRange, SplitModel {
   /** Time from a message's arrival until it is handled. Timers wait meanwhile, so this delay splits no votes. */
   readonly reactionMs: number;
   readonly heartbeatMs: number;
-  readonly preVote: boolean;
 }
 
 /** Split vote probability above which the formula for mean downtime is no longer accurate. */
@@ -87,15 +83,14 @@ export function electionModel(
   settings: ClusterSettings,
   { ownLatencyMs = 0, reactionMs = 0, absent = 0 } = {},
 ): ElectionModel {
+  const split = splitModelOf(settings);
   return {
-    servers: settings.nodes,
+    ...split,
     alive: settings.nodes - 1 - absent,
     minMs: settings.electionTimeoutMinMs,
-    widthMs: settings.electionTimeoutMaxMs - settings.electionTimeoutMinMs,
-    latencyMs: medianOf(typicalLink(settings)) + ownLatencyMs,
+    latencyMs: split.latencyMs + ownLatencyMs,
     reactionMs,
     heartbeatMs: settings.heartbeatMs,
-    preVote: settings.preVote,
   };
 }
 
@@ -115,7 +110,7 @@ export function theoryAssumptions(settings: ClusterSettings): readonly string[] 
     ...(hasClients(settings)
       ? ['no client load, which lengthens downtime because each command resets the followers’ timers']
       : []),
-    'instant disk writes',
+    'disk writes that split votes, but add no downtime of their own',
     'a crash at a random moment between two heartbeats that reach all followers at once',
     'a heartbeat shorter than the minimum timeout, without which it gives no downtime estimate',
     'at most 30% split terms, beyond which it gives no mean downtime',

@@ -1,10 +1,12 @@
 import type { DowntimeQuantiles } from '../../shared/results/runStatistics';
 import type { DowntimeIntervals, QuantileInterval } from '../../shared/basics/estimates';
-import { innerQuantile, quantile, quantileInterval } from '../../shared/basics/quantile';
-import type { SortedSamples } from '../statistics/sortedSamples';
+import { innerQuantile, quantile, quantileInterval, type Ascending } from '../../shared/basics/quantile';
 
 /** @param capped number of trials that hit their time cap; they rank above all `samples` */
-export function downtimeQuantiles(samples: SortedSamples, capped: number): DowntimeQuantiles {
+export function downtimeQuantiles(
+  samples: Ascending & { readonly mean: number | null },
+  capped: number,
+): DowntimeQuantiles {
   return {
     min: quantile(samples, 0, capped),
     p50: innerQuantile(samples, 0.5, capped),
@@ -18,7 +20,7 @@ export function downtimeQuantiles(samples: SortedSamples, capped: number): Downt
 }
 
 /** @param capped number of trials that hit their time cap; they rank above all `samples` */
-export function downtimeIntervals(samples: SortedSamples, capped: number): DowntimeIntervals {
+export function downtimeIntervals(samples: Ascending, capped: number): DowntimeIntervals {
   return {
     p50: downtimeInterval(samples, 'p50', capped),
     p99: downtimeInterval(samples, 'p99', capped),
@@ -29,7 +31,7 @@ const SHARES = { p50: 0.5, p99: 0.99 } as const satisfies Record<keyof DowntimeI
 
 /** @param capped number of trials that hit their time cap; they rank above all `samples` */
 export function downtimeInterval(
-  samples: SortedSamples,
+  samples: Ascending,
   which: keyof DowntimeIntervals,
   capped: number,
 ): QuantileInterval {

@@ -1,7 +1,7 @@
 import { byAudience, flagHint } from '../basics/audience';
 import { capitalised, duration, inSeries, rangeInWords } from '../basics/format';
 import { HARMLESS_LATENESS_MS, slowWriteMs, collidingRange } from '../cluster/contamination';
-import { splitProbability } from '../cluster/splitProbability';
+import { splitModelOf, splitProbability } from '../cluster/splitProbability';
 import { medianOf } from '../delays/delayTail';
 import { typicalLink } from '../delays/places';
 import type { Experiment } from '../experiment/experiment';
@@ -27,11 +27,13 @@ export function rateWithDelay(
   addedMs: number,
 ): number {
   const takingPart = participants(cluster.nodes, conditions).length;
-  const { minMs, maxMs } = collidingRange(settingsOf({ cluster, conditions }));
+  const settings = settingsOf({ cluster, conditions });
+  const { minMs, maxMs } = collidingRange(settings);
+  const model = splitModelOf({ ...settings, persist: environment.persist });
   const rate = splitProbability({
-    servers: cluster.nodes,
+    ...model,
     alive: kind === 'cold-start' ? takingPart : takingPart - 1,
-    latencyMs: medianOf(typicalLink(cluster)) + medianOf(environment.persist) + addedMs,
+    latencyMs: model.latencyMs + addedMs,
     widthMs: maxMs - minMs,
   });
   return rate ?? 0;

@@ -15,11 +15,10 @@ import { adviceQuestion, describeAdvised } from '../../shared/predict/adviceEnvi
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { improvementsFor } from '../../lab/predict/choice/improvements';
-import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/failovers/predictedCrashes';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { adviseRange, chooseRange } from '../../lab/predict/choice/recommendRange';
 import { causesOfElections } from '../../lab/predict/removedInputs';
-import { withShownFigures } from '../../lab/predict/shownFigures';
+import { crashesIfAny, withShownFigures } from '../../lab/predict/shownFigures';
 import { modeledCause } from './causes';
 import { binding, otherGoals } from './goals';
 import { leadersAdvice } from './leaders';
@@ -27,6 +26,7 @@ import { linkWarnings } from './linkWords';
 import { slowDiskWarning } from './slowDisk';
 import { verificationOf } from './verify';
 import { assumptionsOf } from './words';
+import { USUAL_SAMPLE } from '../../lab/predict/failovers/sampleSize';
 
 /** Recommends a timeout range and heartbeat interval for the request's goals, with a verdict on each goal. */
 export function computeAdvice(request: AdviceRequest): Advice {

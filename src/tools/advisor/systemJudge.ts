@@ -1,6 +1,3 @@
-import { hash } from 'node:crypto';
-import { cached, LruCache } from '../../shared/basics/cache';
-import { wilson } from '../../shared/basics/proportion';
 import {
   FAILOVER_GOALS,
   GOAL_NAMES,
@@ -15,36 +12,31 @@ import {
 } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import type { CauseName } from '../../shared/predict/causes';
-import type { ClusterDescription } from '../../shared/predict/description';
+import { asSimulated, type ClusterDescription } from '../../shared/predict/description';
 import { isWithin, type AcceptedRisk, type Instability } from '../../shared/predict/failureCase';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import { heartbeatsOnly, type ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
 import type { Demands } from '../../lab/predict/spurious/demands';
-import { systemFailureCases, type FailureCases } from '../../lab/predict/spurious/failureCases';
-import { failoverEnvironment } from '../../lab/predict/failovers/predictedCrashes';
 import { causesOf, causesOfElections } from '../../lab/predict/removedInputs';
-import { simulateFailovers, type FailoverCounts } from '../../lab/predict/failovers/simulateFailovers';
-import { SpuriousModel } from '../../lab/predict/spurious/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/spurious/stallModel';
 import { timeoutOf } from './candidates';
 import { failoverRules, type MixedSettings } from './configuration/mixedSettings';
 import type { Crash } from './leaders';
 import { observedRange, withObservation, type ObservedRange } from './observation';
 import { verificationOf } from './verify';
+import { ascending } from '../../shared/basics/quantile';
+import { modelOf, type ClusterModel } from '../../lab/predict/clusterModel';
+import type { Crashes } from '../../lab/predict/failovers/crashes';
+import type { FailureCases } from '../../lab/predict/spurious/failureCases';
 
 /** Simulated crashes per setting, so that the p99 rests on 40 samples, or on 200 if a goal depends on the simulation. */
 const CRASHES = 4000;
 const CRASHES_FOR_A_GOAL = 20_000;
 /** The seed of every simulation that decides the advice. A figure near a limit would otherwise follow the seed. */
 const FIXED_SEED = 1;
-const SLOWEST_SHARE = 0.01;
-/** Simulation stops once this many failovers reach the time limit: the p99 is then known to be beyond that limit. */
-const MOST_GIVEN_UP = 200;
-/** Minimum number of crashes that miss a goal before a setting is rejected early, to rule out an unlucky start. */
-const FEWEST_MISSES = 10;
-/** Factor by which a setting must exceed a limit to be rejected early. Closer ones are simulated in full. */
-const CLEAR_EXCESS = 1.25;
+/** A simulation ends once this many failovers reach the time limit: the p99 is then known to be beyond it. */
+const MOST_CAPPED = { count: 200, share: 0 };
 
 interface Run extends Crash {
   /** Whether to stop once a goal is clearly missed. */
@@ -52,9 +44,6 @@ interface Run extends Crash {
   readonly seed?: number;
   readonly crashes?: number;
 }
-
-/** Stalls, observed elections and the current configuration change the advice, but no setting's failovers. */
-const simulations = new LruCache<Readonly<FailoverCounts>>(100);
 
 /** Evaluates a system's settings against the goals in one environment, using the system's own election rules. */
 export class SystemJudge {
@@ -70,7 +59,7 @@ export class SystemJudge {
   readonly #counted: (rules: ElectionRules) => ElectionRules;
   readonly #presentPauseMs: number;
   readonly #presentTimeoutMs: number;
-  readonly #spurious: SpuriousModel;
+  readonly #model: ClusterModel;
   readonly #failureCases: FailureCases;
   /**
    * Whether the failure cases leave out the packet loss. A leader with two connections to each follower loses its quorum
@@ -82,8 +71,6 @@ export class SystemJudge {
   readonly #acceptedRisk: AcceptedRisk;
   readonly #demands: Demands;
   readonly #crashes: number;
-  /** A hash, because measured delays can have thousands of samples. */
-  readonly #environmentKey: string;
   /** Cache of evaluated settings, by their text. Simulations that stopped early are not cached. */
   readonly #known = new Map<string, JudgedSetting>();
 
@@ -108,16 +95,12 @@ export class SystemJudge {
     this.#counted = countsAppends ? (rules) => rules : heartbeatsOnly;
     this.#presentPauseMs = Math.max(1, this.survivesPauseMs(present.elections));
     this.#presentTimeoutMs = timeoutOf(present);
-    this.#spurious = new SpuriousModel(cluster);
+    this.#model = modelOf(cluster);
     this.#warnsOfLoss = present.elections.appends !== undefined && environment.loss > 0;
     this.#failureCases = this.#failureCasesOf(cluster);
-    this.#lossyFailureCases = this.#warnsOfLoss ? systemFailureCases(cluster) : null;
+    this.#lossyFailureCases = this.#warnsOfLoss ? this.#model.systemFailureCases() : null;
     this.#acceptedRisk = acceptedRisk;
     this.#demands = { limitPerDay: this.goal.spuriousPerDay, unstated: [] };
-    this.#environmentKey = hash(
-      'sha256',
-      JSON.stringify({ ...environment, stalls: null, writesPerSecond: null }),
-    );
     this.#crashes = FAILOVER_GOALS.some((name) => this.goal[name] < Infinity) ? CRASHES_FOR_A_GOAL : CRASHES;
   }
 
@@ -127,7 +110,7 @@ export class SystemJudge {
    * @param newTermsPerDay see `SpuriousModel`
    */
   modeled(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
-    return this.#spurious.rate(this.#counted(rules), newTermsPerDay);
+    return this.#model.spurious().rate(this.#counted(rules), newTermsPerDay);
   }
 
   /** Predicts the rate of spurious elections, bounded by the observed rate if there is one. */
@@ -241,8 +224,8 @@ export class SystemJudge {
   }
 
   crash(rules: ElectionRules, run: Run): Verification {
-    const counts = this.#simulate(rules, run);
-    return verificationOf(this.goal, counts.downtimes, counts);
+    const crashes = this.#simulate(rules, run);
+    return verificationOf(this.goal, ascending(crashes.endedMs), crashes);
   }
 
   /** Simulates a setting again, on random numbers that follow the request's seed and decide nothing. */
@@ -251,34 +234,20 @@ export class SystemJudge {
   }
 
   #failureCasesOf(cluster: ClusterDescription): FailureCases {
-    return systemFailureCases(this.#warnsOfLoss ? { ...cluster, loss: 0 } : cluster);
+    return modelOf(this.#warnsOfLoss ? { ...cluster, loss: 0 } : cluster).systemFailureCases();
   }
 
-  #simulate(rules: ElectionRules, run: Run): FailoverCounts {
-    const {
-      leader,
-      down = [],
-      screens = false,
-      seed = FIXED_SEED,
-      crashes: mostCrashes = this.#crashes,
-    } = run;
-    const { p99DowntimeMs, splitVotes } = this.goal;
-    let slow = 0;
-    const isDone: Parameters<typeof simulateFailovers>[3] = ({ crashes, split, capped }, last) => {
-      if (crashes >= mostCrashes || capped >= MOST_GIVEN_UP) return true;
-      if (last.downtimeMs >= p99DowntimeMs) slow += 1;
-      return screens && (exceeds(slow, crashes, SLOWEST_SHARE) || exceeds(split, crashes, splitVotes));
-    };
-    const limits = screens ? [p99DowntimeMs, splitVotes] : [Infinity, Infinity];
-    const key = JSON.stringify([this.#environmentKey, rules, leader, down, seed, mostCrashes, limits]);
-    return cached(simulations, key, () =>
-      simulateFailovers(rules, failoverEnvironment({ ...this.cluster, leader, down }), seed, isDone),
-    );
+  #simulate(rules: ElectionRules, run: Run): Crashes {
+    const { leader, down, screens = false, seed = FIXED_SEED, crashes = this.#crashes } = run;
+    const { clientLoadPerSecond } = asSimulated(this.cluster);
+    const sample = this.#model.sample(rules, seed, { clientLoadPerSecond, leader, ...(down && { down }) });
+    const size = { elections: crashes, seed, budgetEvents: Infinity, mostCapped: MOST_CAPPED };
+    return screens ? sample.screen(size, this.goal).crashes : sample.take(size);
   }
 
-  #judged(setting: SystemSetting, counts: FailoverCounts): JudgedSetting {
+  #judged(setting: SystemSetting, crashes: Crashes): JudgedSetting {
     const { elections, timing } = setting;
-    const verified = verificationOf(this.goal, counts.downtimes, counts);
+    const verified = verificationOf(this.goal, ascending(crashes.endedMs), crashes);
     const outlook: Outlook = {
       p50DowntimeMs: verified.p50DowntimeMs,
       p99DowntimeMs: verified.p99DowntimeMs.value,
@@ -298,12 +267,8 @@ export class SystemJudge {
         !this.reliesOnAppends(setting) &&
         GOAL_NAMES.every((name) => verdictOn(this.goal, name, outlook, verified) !== 'fails'),
     };
-    const judged = { setting, point, verified, lostTermRate: counts.withLostTerm / counts.crashes };
+    const judged = { setting, point, verified, lostTermRate: crashes.lostTermRate.value ?? 0 };
     if (verified.elections === this.#crashes) this.#known.set(setting.text, judged);
     return judged;
   }
-}
-
-function exceeds(misses: number, crashes: number, limit: number): boolean {
-  return misses >= FEWEST_MISSES && wilson(misses, crashes).low > CLEAR_EXCESS * limit;
 }

@@ -1,22 +1,21 @@
 import { multiplesOf, niceStep } from '../../shared/basics/histogram';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
-import { goalsInForce, type Advice, type AdviceGoal, type AdvicePoint } from '../../shared/predict/advice';
-import { describeAdvised } from '../../shared/predict/adviceEnvironment';
+import { type Advice, type AdviceGoal, type AdvicePoint } from '../../shared/predict/advice';
+import { adviceQuestion } from '../../shared/predict/adviceEnvironment';
 import { settingInWords } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
 import type { Instability } from '../../shared/predict/failureCase';
 import { isSameSetting } from '../../shared/predict/sameSetting';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
-import { unstatedTraits } from '../../shared/predict/unstatedTraits';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
 import { addsPreVote } from '../../shared/systems/system';
-import { FINE } from '../../lab/predict/failovers/crashSample';
-import { RangeSearch } from '../../lab/predict/choice/rangeSearch';
-import { rangeModel } from '../../lab/predict/choice/recommendRange';
+import { ruleFor } from '../../lab/predict/choice/recommendRange';
 import { isUnproven } from './bestSetting';
 import { candidatesFor, DEFAULT_SHAPE, isInReach, scaledSetting, timeoutOf } from './candidates';
 import type { Finding } from './warnings';
+import { pointAt } from '../../lab/predict/choice/rangeSearch';
+import { USUAL_SAMPLE } from '../../lab/predict/failovers/sampleSize';
 
 /** The line extends to this multiple of the longest timeout that it must cover. */
 const REACH = 2;
@@ -57,13 +56,9 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
 }
 
 export function rangeTradeOff({ request, current, recommended }: Advice): TradeOff {
-  const cluster = describeAdvised(request);
-  const search = new RangeSearch(
-    rangeModel(cluster),
-    goalsInForce(request),
-    current,
-    unstatedTraits(cluster),
-  );
+  const question = adviceQuestion(request);
+  const { cluster } = question;
+  const rule = ruleFor(question);
   const pointOf = (point: AdvicePoint): TradePoint => ({
     ...point,
     preVote: cluster.preVote,
@@ -80,7 +75,7 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
     const timeouts = { minMs: times(minMs), maxMs: times(maxMs), heartbeatMs: times(heartbeatMs) };
     return timeouts.minMs < 1 || timeouts.maxMs > MAX_TIMEOUT_MS
       ? null
-      : pointOf(search.point(timeouts, FINE));
+      : pointOf(pointAt(rule, timeouts, USUAL_SAMPLE));
   };
   const isCurrentAssumed = sourceOf(request.evidence, 'range') === 'assumed';
   const line = lineAround(marked, scaled);
@@ -88,7 +83,7 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
     ...marked,
     isCurrentAssumed,
     line,
-    unstable: unstablePart(line, request.goal, (point) => search.instabilitiesOf(point)),
+    unstable: unstablePart(line, request.goal, (point) => rule.instabilitiesOf(point)),
     addsPreVote: false,
     unprovenBelowMs: 0,
   };

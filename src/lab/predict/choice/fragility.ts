@@ -1,12 +1,12 @@
 import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
-import { splitProbability } from '../../../shared/cluster/splitProbability';
-import { medianOf } from '../../../shared/delays/delayTail';
-import { linkDelays, runningNodes } from '../../../shared/delays/places';
+import { splitFormula } from '../../../shared/cluster/splitProbability';
+import { runningNodes } from '../../../shared/delays/places';
 import { majorityOf } from '../../../shared/basics/ids';
 import { MAX_LOSS, withTimeouts, type MinAndHeartbeat } from '../../../shared/predict/advice';
 import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';
-import { RangeSample, STAGES } from '../failovers/crashSample';
+import { sampleOf } from '../clusterModel';
+import { stagesUpTo, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
 
 /** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
 
@@ -45,18 +45,14 @@ export function fragileWidthMs(timing: MinAndHeartbeat, cluster: ClusterDescript
 
 function failsOnBadDay(usual: ClusterDescription): boolean {
   const cluster = withoutLoad(onBadDay(usual));
-  const byFormula = splitProbability({
-    servers: cluster.nodes,
-    alive: runningNodes(cluster, 0).length - 1,
-    latencyMs: medianOf(linkDelays(cluster)[0]) + medianOf(cluster.persist),
-    widthMs: cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs,
-  });
-  if (!hasNodeTimeouts(cluster) && (byFormula ?? 0) > CERTAIN * FRAGILE_SPLITS) return true;
-  const sample = new RangeSample(cluster);
-  const isClear = (size: number): boolean => {
-    const { low, high } = sample.estimate(size).splitVotes;
+  // The formula is for equal nodes and links.
+  const areEqual = !hasNodeTimeouts(cluster) && !cluster.places;
+  if (areEqual && (splitFormula(cluster) ?? 0) > CERTAIN * FRAGILE_SPLITS) return true;
+  const sample = sampleOf(cluster);
+  const isClear = (size: SampleSize): boolean => {
+    const { low, high } = sample.take(size).splitVotes;
     return low > FRAGILE_SPLITS || high < FRAGILE_SPLITS;
   };
-  const { p99Ms, splitVotes } = sample.estimate(STAGES.find(isClear) ?? Math.max(...STAGES));
-  return p99Ms === Infinity || splitVotes.successes > FRAGILE_SPLITS * splitVotes.n;
+  const found = sample.take(stagesUpTo(USUAL_SAMPLE).find(isClear) ?? USUAL_SAMPLE);
+  return found.p99Ms() === Infinity || found.split > FRAGILE_SPLITS * found.crashes;
 }

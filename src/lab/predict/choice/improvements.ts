@@ -18,17 +18,17 @@ import type { ClusterDescription } from '../../../shared/predict/description';
 import { withChange, withNeededCheckQuorum, type WhatHelps } from '../../../shared/predict/improvement';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
-import { USUAL_SAMPLE } from '../failovers/predictedCrashes';
-import type { RangeModel } from './widths';
-import { FINE, MEDIUM, type RangeEstimate } from '../failovers/crashSample';
-import { chooseRange, rangeModel, uncachedModel } from './recommendRange';
+import { chooseRange } from './recommendRange';
 import { causesOf } from '../removedInputs';
-import type { SampleSize } from '../failovers/sampleSize';
 import { withShownFigures } from '../shownFigures';
+import { modelOf, type ClusterModel } from '../clusterModel';
+import type { Crashes } from '../failovers/crashes';
+import { MEDIUM, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { usualVoteMs } from './stabilityRule';
 
 /**
  * This file tries single changes to a cluster (docs/advisor.md). Each gets a range of its own, by the same rule and on
- * the same random numbers as the unchanged cluster, but from a quarter of the sample, to save time.
+ * the same random numbers as the unchanged cluster, but from a fifth of the sample, to save time.
  */
 
 const MOST_OFFERED = 2;
@@ -67,10 +67,10 @@ function changesToTry(cluster: ClusterDescription): Change[][] {
 }
 
 /** @param errors standard errors by which to take the figures worse than they are, or better if negative */
-function compared({ p99AtMs, tailMs, splitVotes }: RangeEstimate, errors = 0): ComparedRange {
-  const share = splitVotes.successes / splitVotes.n;
-  const error = Math.sqrt((share * (1 - share)) / splitVotes.n);
-  return { p99Ms: p99AtMs(errors), tailMs, splitVotes: share + errors * error };
+function compared(found: Crashes, errors = 0): ComparedRange {
+  const share = found.split / found.crashes;
+  const error = Math.sqrt((share * (1 - share)) / found.crashes);
+  return { p99Ms: found.p99Ms(errors), tailMs: found.tailMs, splitVotes: share + errors * error };
 }
 
 function comparedAsShown({ outlook: { p99DowntimeMs, splitVotes } }: AdvicePoint): ComparedRange {
@@ -79,37 +79,33 @@ function comparedAsShown({ outlook: { p99DowntimeMs, splitVotes } }: AdvicePoint
 
 interface Advised {
   readonly point: AdvicePoint;
-  readonly estimate: RangeEstimate;
+  readonly estimate: Crashes;
 }
 
 /** Returns the setting for a changed cluster if that is stable and may be clearly better, or else null. */
 function betterWith(change: Change, question: RangeQuestion, before: Advised): Advised | null {
   const cluster = withChange(question.cluster, change);
-  const model = uncachedModel(cluster);
+  const model = modelOf(cluster);
   if (isHopeless(model, question, before)) return null;
-  const {
-    choice,
-    recommended: point,
-    instabilities,
-  } = chooseRange({ ...question, cluster }, () => model, MEDIUM);
+  const { choice, recommended: point, instabilities } = chooseRange({ ...question, cluster }, MEDIUM);
   const goal = goalsInForce(question);
   const isStable =
     choice !== null &&
     instabilities.left.length === 0 &&
-    point.minMs >= model.shortestMinMs &&
+    point.minMs >= usualVoteMs(cluster) &&
     meets(goal, 'spuriousPerDay', point.outlook);
   if (!isStable) return null;
-  const estimate = model.estimate(point, MEDIUM);
+  const estimate = model.crashesAt(point, MEDIUM);
   const [from, to] = [compared(before.estimate), compared(estimate)];
   const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
   const isBetter =
-    estimate.p99Ms < Infinity &&
+    estimate.p99Ms() < Infinity &&
     estimate.tailMs <= mostTail * before.estimate.tailMs &&
     mayBeBetter(estimate, before);
   return isBetter ? { point, estimate } : null;
 }
 
-function mayBeBetter(small: RangeEstimate, before: Advised): boolean {
+function mayBeBetter(small: Crashes, before: Advised): boolean {
   return isWorthChanging(compared(before.estimate, DOUBT), compared(small, -DOUBT));
 }
 
@@ -117,10 +113,11 @@ function mayBeBetter(small: RangeEstimate, before: Advised): boolean {
  * Whether a small sample at the advised range shows that a change is not worth a search of its own. That does not
  * follow if the advice had to raise the minimum, which the change may make unnecessary.
  */
-function isHopeless(changed: RangeModel, { cluster }: RangeQuestion, before: Advised): boolean {
+function isHopeless(changed: ClusterModel, { cluster }: RangeQuestion, before: Advised): boolean {
   const { point } = before;
   return (
-    isSameMinAndHeartbeat(point, timeoutsOf(cluster)) && !mayBeBetter(changed.estimate(point, MEDIUM), before)
+    isSameMinAndHeartbeat(point, timeoutsOf(cluster)) &&
+    !mayBeBetter(changed.crashesAt(point, MEDIUM), before)
   );
 }
 
@@ -154,7 +151,7 @@ export function improvementsFor(
 ): Improvement[] {
   const { cluster } = question;
   if (advised.heartbeatMs > advised.minMs) return [];
-  const before = { point: advised, estimate: rangeModel(cluster).estimate(advised, FINE) };
+  const before = { point: advised, estimate: modelOf(cluster).crashesAt(advised, USUAL_SAMPLE) };
   const promising = changesToTry(cluster).flatMap((changes) => ranked(changes, question, before));
   const goal = goalsInForce(question);
   const limited = { ...size, budgetEvents: undefined };
@@ -176,8 +173,7 @@ export function improvementsFor(
 function splitCausesOf(cluster: ClusterDescription): readonly CauseName[] {
   const timeouts = timeoutsOf(cluster);
   if (timeouts.heartbeatMs > timeouts.minMs) return [];
-  const splitsOf = (varied: ClusterDescription) =>
-    uncachedModel(varied).estimate(timeouts, MEDIUM).splitVotes;
+  const splitsOf = (varied: ClusterDescription) => modelOf(varied).crashesAt(timeouts, MEDIUM).splitVotes;
   if (splitsOf(cluster).successes < FEWEST_SPLITS) return [];
   return causesOf(cluster, (varied) => splitsOf(varied).value ?? 0, ['network', 'disk']);
 }

@@ -1,5 +1,4 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { cached, LruCache } from '../../../shared/basics/cache';
 import { roundBetween } from '../../../shared/basics/roundNumbers';
 import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
@@ -12,14 +11,13 @@ import { likelySplitShare } from '../../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../../shared/predict/prediction';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { asSystemHasThem } from '../../../shared/systems/measured';
-import { electionRules } from '../electionRules';
-import { crashesIfAny, failoverEnvironment, USUAL_SAMPLE } from '../failovers/predictedCrashes';
 import { predictSystem } from '../predictSystem';
-import { withWidth } from './widths';
-import { chooseRange, rangeModel } from './recommendRange';
-import { FEWEST_CRASHES, type SampleSize } from '../failovers/sampleSize';
-import { shownFigures } from '../shownFigures';
-import { modelledCrashes } from '../failovers/simulateFailovers';
+import { Widths, withWidth } from './widths';
+import { chooseRange } from './recommendRange';
+import { FEWEST_CRASHES, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { crashesIfAny, shownFigures } from '../shownFigures';
+import { splitFormula } from '../../../shared/cluster/splitProbability';
+import { modelOf, sampleOf } from '../clusterModel';
 
 /** Split vote rate at which a tuning curve starts. The curve starts at the current range if that is narrower. */
 const MOST_SPLITS = 0.5;
@@ -36,11 +34,6 @@ const FULL_SAMPLE_NODES = 5;
 
 /** A sketch has this share of the crashes per point, and this limit on its work; see `SampleSize`. */
 const SKETCH = { share: 0.1, budgetEvents: 40_000 };
-
-type Samples = Map<number, CurveSample[]>;
-
-/** The last curve's samples by maximum timeout. Most requests only move the current range along the same curve. */
-const curves = new LruCache<{ readonly full: Samples; readonly sketched: Samples }>(1);
 
 /**
  * Predicts the tuning curve. All samples use the same random numbers, so the curve is smooth. The current and the
@@ -68,29 +61,16 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
     isPerNode || settings.loss > MAX_LOSS
       ? current
       : chooseRange(clusterQuestion(cluster, target)).recommended;
-  const model = rangeModel(cluster);
   const shownSample = ({ minMs, maxMs, heartbeatMs }: Timeouts): CurveSample[] => {
     const timeouts = { minMs, maxMs, heartbeatMs };
     const varied = withTimeouts(cluster, timeouts);
-    return sampleOf(timeouts, crashesIfAny(varied), shownFigures(varied).splitVotes);
+    return pointOf(timeouts, crashesIfAny(varied), shownFigures(varied).splitVotes);
   };
   const timing = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
-  const key = JSON.stringify(withTimeouts(cluster, withWidth(timing, 0)));
-  const { full, sketched } = cached(curves, key, () => ({ full: new Map(), sketched: new Map() }));
-  const samples = isSketch ? sketched : full;
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
-    const simulate = (): SimulatedCrashes =>
-      modelledCrashes(
-        electionRules(withTimeouts(cluster, timeouts)),
-        failoverEnvironment(cluster),
-        sampleBetween(settings.nodes, isSketch),
-      );
-    return (
-      full.get(timeouts.maxMs) ??
-      cached(samples, timeouts.maxMs, () =>
-        sampleOf(timeouts, simulate(), isPerNode ? 0 : model.splitFormula(timeouts)),
-      )
-    );
+    const varied = withTimeouts(cluster, timeouts);
+    const crashes = sampleOf(varied).take(sampleBetween(settings.nodes, isSketch));
+    return pointOf(timeouts, crashes.simulated(), isPerNode ? 0 : (splitFormula(varied) ?? 1));
   };
 
   const isOnCurve = isSameMinAndHeartbeat(current, timing);
@@ -99,7 +79,7 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
   const all =
     settings.loss > MAX_LOSS || timing.heartbeatMs > (isPerNode ? shortestRange(settings) : timing).minMs
       ? []
-      : model.widths(timing).map((widthMs) => withWidth(timing, widthMs));
+      : new Widths(modelOf(cluster), timing).all.map((widthMs) => withWidth(timing, widthMs));
   const endMs = Math.max(untilMs, recommended.maxMs);
   const shown = all
     .slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length)
@@ -139,13 +119,13 @@ async function systemLine(
       { cluster: describeLive({ ...varied, system }), ...size },
       null,
     );
-    line.push(...sampleOf(timeoutsOf(varied), simulated, 0));
+    line.push(...pointOf(timeoutsOf(varied), simulated, 0));
   }
   return line;
 }
 
 /** @param ifNone the formula's split-vote rate; see `likelySplitShare` */
-function sampleOf(timeouts: Timeouts, crashes: SimulatedCrashes | null, ifNone: number): CurveSample[] {
+function pointOf(timeouts: Timeouts, crashes: SimulatedCrashes | null, ifNone: number): CurveSample[] {
   if (crashes === null) return [];
   const { trials, splitVoteRate, downtimeMs } = crashes.summary;
   const { low, high } = splitVoteRate;

@@ -13,12 +13,11 @@ import { withUsualJitter } from '../../../shared/delays/jitter';
 import { runningNodes, slowestLink } from '../../../shared/delays/places';
 import { MAX_LOSS, timeoutsOf, withTimeouts } from '../../../shared/predict/advice';
 import { asSimulated, describeLive, type ClusterDescription } from '../../../shared/predict/description';
-import { TAIL_SHARE, voteRoundTripMs } from '../../../shared/results/rangeRule';
+import { voteRoundTripMs } from '../../../shared/results/rangeRule';
 import { electionRules } from '../electionRules';
 import { FailureCases } from '../spurious/failureCases';
 import { minimumsFrom } from './timingsToTry';
-import { failoverEnvironment } from '../failovers/predictedCrashes';
-import { simulateFailovers } from '../failovers/simulateFailovers';
+import { sampleOf } from '../clusterModel';
 
 /** This file chooses ranges per node with which a cluster prefers some of its nodes as leader. */
 
@@ -165,20 +164,10 @@ function trialOf(settings: ClusterDescription, preferred: readonly NodeId[]): Tr
   const canElect = runningNodes(environment, 0).length > majorityOf(environment.nodes);
   if (!canElect || environment.loss > MAX_LOSS) return { settings, share: 0, tailMs: Infinity };
   let [won, chances] = [0, 0];
-  const downtimesMs: number[] = [];
-  simulateFailovers(
-    electionRules(environment),
-    failoverEnvironment(environment),
-    1,
-    ({ events }, { oldLeader, newLeader, downtimeMs }) => {
-      downtimesMs.push(downtimeMs);
-      if (preferred.some((node) => node !== oldLeader)) chances += 1;
-      if (newLeader !== null && preferred.includes(newLeader)) won += 1;
-      return chances >= SAMPLE.elections || events >= SAMPLE.events;
-    },
-  );
-  const tail = Float64Array.from(downtimesMs)
-    .sort()
-    .subarray(-Math.ceil(TAIL_SHARE * downtimesMs.length));
-  return { settings, share: won / Math.max(1, chances), tailMs: tail.reduce((a, b) => a + b) / tail.length };
+  const { tailMs } = sampleOf(environment).until(({ events }, at, { oldLeaders, newLeaders }) => {
+    if (preferred.some((node) => node !== oldLeaders[at])) chances += 1;
+    if (preferred.some((node) => node === newLeaders[at])) won += 1;
+    return chances >= SAMPLE.elections || events >= SAMPLE.events;
+  });
+  return { settings, share: won / Math.max(1, chances), tailMs };
 }

@@ -1,13 +1,11 @@
-import { cached, LruCache } from '../../../shared/basics/cache';
 import { LabError } from '../../../shared/basics/errors';
 import { percentTick } from '../../../shared/basics/format';
-import { canonical, same } from '../../../shared/basics/same';
+import { same } from '../../../shared/basics/same';
 import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
-import { activeTraits, stating, withTraits, type TraitKey } from '../../../shared/cluster/traits';
+import { stating } from '../../../shared/cluster/traits';
 import { withUsualJitter } from '../../../shared/delays/jitter';
 import {
-  DEFAULT_TIMEOUTS,
   GOAL_NAMES,
   goalsInForce,
   MAX_LOSS,
@@ -20,49 +18,30 @@ import {
   type Timeouts,
 } from '../../../shared/predict/advice';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
-import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { curedInstabilities, type FailureCase } from '../../../shared/predict/failureCase';
 import { isSameSetting } from '../../../shared/predict/sameSetting';
 import { unstatedTraits, type WithoutTraits } from '../../../shared/predict/unstatedTraits';
-import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
-import { sendsWrites } from '../electionRules';
-import { USUAL_SAMPLE } from '../failovers/predictedCrashes';
-import { RangeModel } from './widths';
-import { FINE } from '../failovers/crashSample';
-import { RangeSearch, type Choice } from './rangeSearch';
+import {
+  isNarrow,
+  isWorthChanging,
+  splitsClearlyLess,
+  type ComparedRange,
+} from '../../../shared/results/rangeRule';
 import { recommendationInWords, tradeOf, type JitteredChoice, type Instabilities } from './rangeWords';
 import { jitterCaveat } from '../rateCaveats';
 import { causesOfElections } from '../removedInputs';
-import type { SampleSize } from '../failovers/sampleSize';
 import { badDayOf, withShownFigures } from '../shownFigures';
+import { modelOf, type ClusterModel } from '../clusterModel';
+import { USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { fragileWidthMs } from './fragility';
+import { bestChoice, pointAt, type Choice } from './rangeSearch';
+import { StabilityRule, usualVoteMs } from './stabilityRule';
+import { once } from '../../../shared/basics/cache';
 
-/** Maximum samples in the cached model, which bounds its memory to a few tens of MB. */
-const MOST_SAMPLES = 600;
-
-const models = new LruCache<RangeModel>(1);
-
-/**
- * Returns what a model of a cluster's ranges depends on. Client load delays the failovers of all ranges alike, and the
- * nodes run alike whether a trait is unstated or ruled out.
- */
-function forAnyRange(cluster: ClusterDescription): ClusterDescription {
-  // Without the load, only this says whether the writes are sent as commands.
-  const assumed = { ...cluster.assumed, writesPerSecond: !sendsWrites(cluster) };
-  const running = withTraits(cluster, activeTraits(cluster));
-  return { ...withoutLoad(withTimeouts(running, DEFAULT_TIMEOUTS)), assumed };
-}
-
-/** Caches the last cluster's model, as most requests only try another range in the same cluster. */
-export function rangeModel(described: ClusterDescription): RangeModel {
-  const cluster = forAnyRange(described);
-  const key = canonical({ ...cluster, assumed: cluster.assumed.writesPerSecond });
-  if ((models.get(key)?.samples ?? 0) > MOST_SAMPLES) models.set(key, new RangeModel(cluster));
-  return cached(models, key, () => new RangeModel(cluster));
-}
-
-/** Returns a model for a variation of a cluster, which leaves the cached one to the tuning curves. */
-export function uncachedModel(cluster: ClusterDescription): RangeModel {
-  return new RangeModel(forAnyRange(cluster));
+/** @param unstated the traits for both values of which timeouts must hold */
+export function ruleFor(question: RangeQuestion, unstated = unstatedTraits(question.cluster)): StabilityRule {
+  const { cluster } = question;
+  return new StabilityRule(modelOf(cluster), goalsInForce(question), timeoutsOf(cluster), unstated);
 }
 
 /** The outcome of the search, with the search's own figures. */
@@ -80,7 +59,7 @@ interface Chosen extends Pick<RangeAdvice, 'current' | 'recommended'> {
  * @param size the largest sample of the search
  * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
-export function chooseRange(question: RangeQuestion, modelOf = rangeModel, size = FINE): Chosen {
+export function chooseRange(question: RangeQuestion, size = USUAL_SAMPLE): Chosen {
   const { cluster } = question;
   const timeouts = timeoutsOf(cluster);
   if (hasNodeTimeouts(cluster)) throw new LabError('bad-argument', NO_RECOMMENDATION);
@@ -88,30 +67,29 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel, size 
     const reason = `timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`;
     throw new LabError('bad-argument', noRange(reason).trade);
   }
-  const goal = goalsInForce(question);
-  const model = modelOf(cluster);
-  const search = new RangeSearch(model, goal, timeouts, unstatedTraits(cluster));
-  const choice = search.best(size);
-  const current = search.point(timeouts, size);
-  const ofCurrent = search.instabilitiesOf(current);
+  const rule = ruleFor(question);
+  const { goal, model } = rule;
+  const choice = bestChoice(rule, size);
+  const current = pointAt(rule, timeouts, size);
+  const ofCurrent = rule.instabilitiesOf(current);
   const ifKept = { cured: [], left: ofCurrent, deciding: null };
   if (choice === null) {
     const recommended = { ...current, feasible: false };
     return { current, recommended, choice, lacksHeadroom: false, instabilities: ifKept };
   }
   const { point } = choice;
-  const lacksHeadroom = !search.hasHeadroom(current) && search.hasHeadroom(point);
-  const left = search.instabilitiesOf(point);
+  const lacksHeadroom = !rule.hasHeadroom(current) && rule.hasHeadroom(point);
+  const left = rule.instabilitiesOf(point);
   const cured = curedInstabilities(ofCurrent, left);
   const isAllowed =
-    current.minMs >= model.shortestMinMs &&
+    current.minMs >= rule.shortestMinMs &&
     !lacksHeadroom &&
     cured.length === 0 &&
-    !search.isSteadier(point, current) &&
+    !rule.isSteadier(point, current) &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
   const keeps = isAllowed && !isWorthChanging(resultOf(current, model, size), resultOf(point, model, size));
   if (keeps) return { current, recommended: current, choice, lacksHeadroom, instabilities: ifKept };
-  const instabilities = { cured, left, deciding: search.decidingInstability(point) };
+  const instabilities = { cured, left, deciding: rule.decidingInstability(point) };
   const feasible = current.feasible && cured.length === 0;
   return { current: { ...current, feasible }, recommended: point, choice, lacksHeadroom, instabilities };
 }
@@ -151,11 +129,12 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
     hardship: hardshipOf(instabilities),
     withoutTraits: withoutTraits(question, chosen.recommended),
   };
-  const fragileWidthMs = (): number => rangeModel(cluster).fragileWidthMs(recommended);
-  const keepsFragile = keeps && current.maxMs - current.minMs < fragileWidthMs();
+  const fragileBelowMs = once(() => fragileWidthMs(recommended, cluster));
+  const widthMs = current.maxMs - current.minMs;
+  const keepsFragile = keeps && isNarrow(current.minMs, widthMs) && widthMs < fragileBelowMs();
   const words = recommendationInWords({
     ...found,
-    fragileWidthMs,
+    fragileWidthMs: fragileBelowMs,
     missed: GOAL_NAMES.filter((name) => !meets(goalsInForce(question), name, chosen.recommended.outlook)),
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
@@ -163,7 +142,7 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
     instabilities,
     unlowered: choice.unlowered ? shown(choice.unlowered) : null,
     goal: goalsInForce(question),
-    shortestMinMs: rangeModel(cluster).shortestMinMs,
+    shortestMinMs: usualVoteMs(cluster),
     lacksHeadroom,
     hasBlockingWrites: cluster.blockingWrites === true,
     areStallsAssumed: same(cluster.stalls, ASSUMED_STALLS),
@@ -178,10 +157,9 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
 export function recommendRange(question: RangeQuestion, size?: SampleSize): Recommendation {
   const advice = adviseRange(question, size);
   const { recommended, badDay } = advice;
-  const model = rangeModel(question.cluster);
   return {
     ...advice,
-    fragileWidthMs: badDay === null ? recommended.minMs : model.fragileWidthMs(recommended),
+    fragileWidthMs: badDay === null ? recommended.minMs : fragileWidthMs(recommended, question.cluster),
   };
 }
 
@@ -200,9 +178,7 @@ function withoutTraits(question: RangeQuestion, advised: Timeouts): WithoutTrait
   const { minMs, maxMs, heartbeatMs } = chooseRange({ ...question, cluster: ruledOut }).recommended;
   const enough = { minMs, maxMs, heartbeatMs };
   if (isSameSetting(enough, advised)) return null;
-  const searchWith = (trait: TraitKey): RangeSearch =>
-    new RangeSearch(rangeModel(cluster), goalsInForce(question), timeoutsOf(cluster), [trait]);
-  const alone = unstated.filter((trait) => searchWith(trait).isSteadier(advised, enough));
+  const alone = unstated.filter((trait) => ruleFor(question, [trait]).isSteadier(advised, enough));
   return { ...enough, traits: alone.length > 0 ? alone : unstated };
 }
 
@@ -211,15 +187,15 @@ function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): Jitter
   const { cluster } = question;
   const { withJitter: rate } = jitterCaveat(cluster);
   if (rate === undefined || !splitsClearlyLess(rate.splitVotes, current.outlook.splitVotes)) return null;
-  const chosen = chooseRange({ ...question, cluster: withUsualJitter(cluster) }, uncachedModel);
+  const chosen = chooseRange({ ...question, cluster: withUsualJitter(cluster) });
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
-function resultOf(point: AdvicePoint, model: RangeModel, size: number): ComparedRange {
+function resultOf(point: AdvicePoint, model: ClusterModel, size: SampleSize): ComparedRange {
   const { p99DowntimeMs, splitVotes } = point.outlook;
   return p99DowntimeMs === null
     ? { p99Ms: Infinity, splitVotes }
-    : { p99Ms: p99DowntimeMs, tailMs: model.estimate(point, size).tailMs, splitVotes };
+    : { p99Ms: p99DowntimeMs, tailMs: model.crashesAt(point, size).tailMs, splitVotes };
 }
 
 function noRange(reason: string): Pick<RangeAdvice, 'trade' | 'tradeParts'> {

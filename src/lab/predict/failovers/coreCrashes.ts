@@ -10,7 +10,7 @@ import { TOO_COSTLY, type SimulatedCrashes } from '../../../shared/predict/predi
 import { hasCoreOnlySetting } from '../../../shared/predict/unpredicted';
 import { TrialChains } from '../../simulation/simulateTrials';
 import { SummaryBuilder } from '../../trial/summary';
-import { throwIfCancelled } from '../cancellation';
+import { afterWork } from '../cancellation';
 import { isFutile, isTooCostly, stopRule, type SampleSize } from './sampleSize';
 
 /**
@@ -44,9 +44,10 @@ export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = 
   const isDone = stopRule(size);
   const builder = new SummaryBuilder();
   const downtimesMs: number[] = [];
-  let crashes = 0;
+  let [crashes, toldSteps] = [0, 0];
   chains.limitWaste((wastedSteps) => {
-    throwIfCancelled();
+    afterWork(chains.steps - toldSteps);
+    toldSteps = chains.steps;
     if (givesUp && isTooCostly(chains.steps, crashes)) throw new LabError('unsupported', TOO_COSTLY);
     return givesUp && isFutile(wastedSteps, crashes);
   });

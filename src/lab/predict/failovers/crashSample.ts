@@ -1,100 +1,100 @@
 import { cached } from '../../../shared/basics/cache';
-import type { Proportion } from '../../../shared/basics/estimates';
 import { wilson } from '../../../shared/basics/proportion';
-import { ascending, quantile } from '../../../shared/basics/quantile';
-import type { ClusterDescription } from '../../../shared/predict/description';
-import { TAIL_SHARE } from '../../../shared/results/rangeRule';
+import type { ElectionRules } from '../../../shared/systems/elections';
+import { afterWork } from '../cancellation';
+import { Crashes, type CrashLog } from './crashes';
 import { Failovers } from './failover';
-import { throwIfCancelled } from '../cancellation';
-import { electionRules } from '../electionRules';
-import { failoverEnvironment } from './predictedCrashes';
-import { FEWEST_CRASHES } from './sampleSize';
+import type { FailoverEnvironment } from './failoverEnvironment';
+import { stopRule, type Progress, type SampleSize } from './sampleSize';
 
-/** Sample sizes of the search. Each larger size is used only for widths that the previous one has not ruled out. */
-export const ROUGH = 1000;
-export const MEDIUM = 4000;
-export const FINE = 16_000;
-export const STAGES = [ROUGH, MEDIUM, FINE];
+/** In larger clusters an event counts as more work, because many events visit every server. */
+const CHEAP_EVENT_NODES = 10;
+/** Events between two looks at a cancellation: a few milliseconds. */
+const EVENTS_PER_LOOK = 20_000;
 
-/** Fixed seed, so that a recommendation depends only on its inputs. */
-const SEED = 1;
-/** Events in a typical five-node failover. Sample sizes count in this unit, so that costly failovers get fewer runs. */
-const USUAL_EVENTS = 12;
-/** A sample stops once this many failovers, and at least 5% of all, hit the time cap: its p99 is beyond the cap. */
-const HOPELESS = 10;
+const SLOWEST_SHARE = 0.01;
+/** Minimum number of crashes that miss a limit before a sample ends early, to rule out an unlucky start. */
+const FEWEST_MISSES = 10;
+/** Factor by which a setting must exceed a limit for its sample to end early. Closer ones are simulated in full. */
+const CLEAR_EXCESS = 1.25;
 
-/** Estimates from a sample of simulated leader crashes. Infinity means a downtime beyond the time cap. */
-export interface RangeEstimate {
-  readonly p50Ms: number;
-  readonly p99Ms: number;
-  /** The mean of the slowest `TAIL_SHARE` of the downtimes. */
-  readonly tailMs: number;
-  readonly splitVotes: Proportion;
-  /** Returns the p99 downtime with its rank shifted by `errors` standard errors. */
-  readonly p99AtMs: (errors: number) => number;
+export interface Limits {
+  readonly p99DowntimeMs: number;
+  readonly splitVotes: number;
 }
 
 /**
- * A sample of simulated leader crashes for one set of timeouts. The n-th crash uses the same random numbers in every
- * sample, so differences between timeouts are much more precise than the results themselves.
+ * The simulated leader crashes of one setting. The sample only grows, and its first crashes are the same however long
+ * it is, so no answer depends on what was asked before.
  */
-export class RangeSample {
+export class CrashSample {
   readonly #failovers: Failovers;
-  /**
-   * Cap on one crash's weight in the sample size. It keeps enough crashes for small lossy clusters, and grows for large
-   * clusters, which rarely split votes and need fewer.
-   */
-  readonly #mostWork: number;
-  readonly #downtimesMs: number[] = [];
-  readonly #estimates = new Map<number, RangeEstimate>();
-  /** Cumulative sample size after each crash. `#splits` likewise accumulates the crashes with a split vote. */
-  readonly #sizes: number[] = [];
-  readonly #splits: number[] = [];
-  #givenUp = 0;
+  readonly #eventCost: number;
+  readonly #log: CrashLog;
+  readonly #events: number[] = [];
+  /** The results by their number of crashes, and by the sizes that were asked for. */
+  readonly #results = new Map<number | string, Crashes>();
 
-  /** @param cluster must have a heartbeat interval no longer than the minimum timeout */
-  constructor(cluster: ClusterDescription) {
-    this.#failovers = new Failovers(electionRules(cluster), failoverEnvironment(cluster), SEED);
-    this.#mostWork = Math.max(3, cluster.nodes - 6);
+  constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {
+    const { nodes } = environment;
+    this.#failovers = new Failovers(rules, environment, seed);
+    this.#eventCost = Math.max(1, nodes / CHEAP_EVENT_NODES);
+    this.#log = { nodes, downtimesMs: [], oldLeaders: [], newLeaders: [], lostTerms: [] };
   }
 
-  /** Returns the estimate for a sample of this size, simulating more if needed. Earlier calls do not affect it. */
-  estimate(size: number): RangeEstimate {
-    return cached(this.#estimates, size, () => this.#summarise(this.#crashesFor(size)));
+  take(size: SampleSize): Crashes {
+    const key = [size.elections, size.budgetEvents, size.mostCapped?.count].join();
+    return cached(this.#results, key, () => this.until(stopRule(size)));
   }
 
-  #crashesFor(size: number): number {
-    const downtimesMs = this.#downtimesMs;
-    let work = this.#sizes.at(-1) ?? 0;
-    let splits = this.#splits.at(-1) ?? 0;
-    while (
-      (work < size || downtimesMs.length < FEWEST_CRASHES) &&
-      this.#givenUp < Math.max(HOPELESS, downtimesMs.length / 20)
-    ) {
-      throwIfCancelled();
-      const { downtimeMs, hasSplit, events } = this.#failovers.next(downtimesMs.length);
-      downtimesMs.push(downtimeMs);
-      this.#sizes.push((work += Math.min(this.#mostWork, events / USUAL_EVENTS)));
-      this.#splits.push((splits += Number(hasSplit)));
-      if (downtimeMs === Infinity) this.#givenUp += 1;
+  /** Like `take`, but ends as soon as the crashes clearly miss a limit. */
+  screen(size: SampleSize, limits: Limits): { readonly crashes: Crashes; readonly misses: boolean } {
+    const isEnough = stopRule(size);
+    const seen = { slow: 0, split: 0, misses: false };
+    const crashes = this.until((progress, at) => {
+      if ((this.#log.downtimesMs[at] ?? 0) >= limits.p99DowntimeMs)
+        seen.misses ||= exceeds(++seen.slow, progress.crashes, SLOWEST_SHARE);
+      if (progress.split > seen.split)
+        seen.misses ||= exceeds(++seen.split, progress.crashes, limits.splitVotes);
+      return seen.misses || isEnough(progress);
+    });
+    return { crashes, misses: seen.misses };
+  }
+
+  /** Returns the crashes up to the first at which `isDone`. It is given that crash's index in the log. */
+  until(isDone: (progress: Progress & { split: number }, at: number, log: CrashLog) => boolean): Crashes {
+    const log = this.#log;
+    const progress = { crashes: 0, capped: 0, split: 0, events: 0 };
+    let [lost, unseenEvents] = [0, 0];
+    for (let at = 0; ; at++) {
+      if (at === this.#events.length) unseenEvents += this.#simulate();
+      progress.crashes = at + 1;
+      progress.events += this.#eventCost * (this.#events[at] ?? 0);
+      if (log.downtimesMs[at] === Infinity) progress.capped += 1;
+      if (lost < log.lostTerms.length && log.lostTerms[lost]?.at === at)
+        progress.split += Number(log.lostTerms[lost++]?.outcomes.includes('split'));
+      const isLast = isDone(progress, at, log);
+      if (unseenEvents > (isLast ? 0 : EVENTS_PER_LOOK)) {
+        afterWork(this.#eventCost * unseenEvents);
+        unseenEvents = 0;
+      }
+      if (isLast) return cached(this.#results, progress.crashes, () => new Crashes(log, progress));
     }
-    const last = this.#sizes.findIndex((sum, at) => sum >= size && at + 1 >= FEWEST_CRASHES);
-    return last + 1 || downtimesMs.length;
   }
 
-  #summarise(crashes: number): RangeEstimate {
-    const sorted = new Float64Array(this.#downtimesMs.slice(0, crashes)).sort();
-    const ended = sorted.includes(Infinity) ? sorted.subarray(0, sorted.indexOf(Infinity)) : sorted;
-    const samples = ascending(ended);
-    const at = (p: number): number => quantile(samples, Math.min(1, p), crashes - ended.length) ?? Infinity;
-    const p99AtMs = (errors: number): number => at(0.99 + errors * Math.sqrt((0.99 * 0.01) / crashes));
-    const tail = sorted.subarray(-Math.ceil(TAIL_SHARE * crashes));
-    return {
-      p50Ms: at(0.5),
-      p99Ms: at(0.99),
-      tailMs: tail.reduce((sum, ms) => sum + ms, 0) / tail.length,
-      splitVotes: wilson(this.#splits[crashes - 1] ?? 0, crashes),
-      p99AtMs,
-    };
+  /** @returns the events of the new crash */
+  #simulate(): number {
+    const { downtimeMs, oldLeader, newLeader, outcomes, events } = this.#failovers.next();
+    const log = this.#log;
+    if (outcomes.length > 0) log.lostTerms.push({ at: log.downtimesMs.length, outcomes });
+    log.downtimesMs.push(downtimeMs);
+    log.oldLeaders.push(oldLeader);
+    log.newLeaders.push(newLeader ?? 0);
+    this.#events.push(events);
+    return events;
   }
+}
+
+function exceeds(misses: number, crashes: number, limit: number): boolean {
+  return misses >= FEWEST_MISSES && wilson(misses, crashes).low > CLEAR_EXCESS * limit;
 }

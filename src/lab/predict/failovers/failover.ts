@@ -7,12 +7,14 @@ import {
   type ElectionRules,
   type Wait,
 } from '../../../shared/systems/elections';
-import { FailoverDelays, type FailoverEnvironment, type FailoverMessage } from './failoverDelays';
+import { FailoverDelays, type FailoverMessage } from './failoverDelays';
 import { newServer, type Server } from './failoverServer';
 import { bitOf, newCampaign, sizeOf, termOutcome, type Campaign } from './failoverTerms';
 import { LastMessages } from './lastMessages';
 import { beginCrash, crashRandom } from './crashRandom';
 import { MessageQueue, type Message } from './messageQueue';
+import type { FailoverEnvironment } from './failoverEnvironment';
+import { LONGEST_IN_TIMEOUTS } from './sampleSize';
 
 export interface Failover {
   /** Time from the leader's crash until all others have heard the new leader, ms. Infinity if the cap was hit. */
@@ -30,8 +32,6 @@ export interface Failover {
   readonly events: number;
 }
 
-/** Default time limit of a simulated failover, in multiples of the longest election timeout. */
-const LONGEST_IN_TIMEOUTS = 20;
 const NO_OUTCOMES: Failover['outcomes'] = [];
 
 /**
@@ -64,12 +64,7 @@ export class Failovers {
   readonly #writesBeforeSending: boolean;
   readonly #isRanked: boolean;
 
-  constructor(
-    rules: ElectionRules,
-    environment: FailoverEnvironment,
-    seed: number,
-    longestInTimeouts = LONGEST_IN_TIMEOUTS,
-  ) {
+  constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {
     this.#rules = rules;
     this.#fixedLeader = environment.leader;
     this.#nodes = environment.nodes;
@@ -87,7 +82,7 @@ export class Failovers {
     this.#servers = [this.#anyServer, ...present.slice(2).map((_, i) => newServer(i + 3, rules))];
     this.#majority = majorityOf(environment.nodes);
     const waits = (rules.ofNodes ?? [rules]).flatMap(({ follower, candidate }) => [follower, candidate]);
-    this.#capMs = longestInTimeouts * Math.max(...waits.map((wait) => waitQuantile(wait, 1)));
+    this.#capMs = LONGEST_IN_TIMEOUTS * Math.max(...waits.map((wait) => waitQuantile(wait, 1)));
   }
 
   /** Simulates the next failover. The n-th has the same random numbers under any rules, so settings differ less by chance. */

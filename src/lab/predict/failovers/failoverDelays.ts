@@ -1,5 +1,5 @@
 import type { Distribution } from '../../../shared/delays/distribution';
-import { linkTable, type Places } from '../../../shared/delays/places';
+import { linkTable } from '../../../shared/delays/places';
 import {
   drawResentAfterMs,
   ofLoneMessage,
@@ -8,43 +8,13 @@ import {
   type Retransmission,
 } from '../../../shared/delays/retransmission';
 import { MAX_NODES, serverIds, type NodeId } from '../../../shared/basics/ids';
-import type { Environment } from '../../../shared/experiment/environment';
 import { meanContactMs, type ElectionRules } from '../../../shared/systems/elections';
 import { drawDelayMs } from '../../../node/transport/delay';
 import { TcpStreams } from '../../../node/transport/tcpStreams';
 import { SHORTEST_DELAY_MS } from '../../simulation/delayModel';
 import { seenMs, TRUE_CLOCK } from '../../simulation/serverClock';
 import { crashNormal, crashRandom } from './crashRandom';
-
-/** The cluster, network, disks and timers of a simulated failover, independent of the system's election rules. */
-export interface FailoverEnvironment {
-  readonly nodes: number;
-  /** One-way message delay. With `places`, it applies within a site, unless that site has its own round trip. */
-  readonly latency: Distribution;
-  /** Sites of the servers. Without sites, all links have the same delay distribution. */
-  readonly places?: Places | null | undefined;
-  readonly persist: Distribution;
-  /** Delay until a server notices an expired timer, unless a message wakes it first. Defaults to none. */
-  readonly reaction?: Distribution;
-  /** Delay added to every timer, even if a message arrives in the meantime. Defaults to none. */
-  readonly timerNoise?: Distribution | undefined;
-  /** Interval of the tick on which alone a server's timers fire, ms. Defaults to none. */
-  readonly timerQuantumMs?: number | undefined;
-  /** Defaults to `shared`. The failover model does not take an offset. */
-  readonly timerPhase?: Environment['timerPhase'] | undefined;
-  /** Processing time added to heartbeats and PreVote messages, which involve no disk write. Defaults to none. */
-  readonly handling?: Distribution;
-  /** Independent probability that a message is lost; less than 1. */
-  readonly loss: number;
-  /** The leader before every crash. Defaults to the winner of the previous failover. */
-  readonly leader?: NodeId | undefined;
-  /** Servers that take no part, excluding the crashed leader. Defaults to none. */
-  readonly down?: readonly NodeId[] | undefined;
-  /** Rate of evenly spaced client commands, which reset followers' timers as heartbeats do. Defaults to 0. */
-  readonly clientLoadPerSecond?: number | undefined;
-  /** Whether the leader's last heartbeat is an extra one at a random time, as in a measurement. Defaults to false. */
-  readonly synchronisedHeartbeat?: boolean;
-}
+import type { FailoverEnvironment } from './failoverEnvironment';
 
 export type FailoverMessage =
   | 'preVoteRequest'

@@ -3,7 +3,8 @@ import { delayQuantile, medianOf } from '../../../shared/delays/delayTail';
 import { linkDelay, linkDelays, slowestLink } from '../../../shared/delays/places';
 import { resendDelays, retransmissionOn } from '../../../shared/delays/retransmission';
 import type { ElectionRules } from '../../../shared/systems/elections';
-import type { FailoverDelays, FailoverEnvironment } from './failoverDelays';
+import type { FailoverDelays } from './failoverDelays';
+import type { FailoverEnvironment } from './failoverEnvironment';
 import { crashRandom } from './crashRandom';
 
 /** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */

@@ -1,3 +1,5 @@
+import { PREDICTED_ELECTIONS } from '../../../shared/predict/prediction';
+
 /** How many leader crashes a prediction simulates. */
 export interface SampleSize {
   /** The most crashes to simulate. */
@@ -8,6 +10,8 @@ export interface SampleSize {
    * `FEWEST_CRASHES`. A limit on time would make the result depend on how busy the machine is.
    */
   readonly budgetEvents?: number | undefined;
+  /** The sample ends once at least this count and this share of its failovers hit the time cap. */
+  readonly mostCapped?: { readonly count: number; readonly share: number };
 }
 
 export interface Progress {
@@ -24,15 +28,32 @@ export const LONGEST_IN_TIMEOUTS = 40;
 const MOST_EVENTS = 1_600_000;
 /** Minimum crashes of a sample whose work is limited. With fewer, the interval of the p99 has no upper bound. */
 export const FEWEST_CRASHES = 400;
-/**
- * A simulation stops once this many elections, and at least half of all, are capped. Continuing would take minutes and
- * yield no further quantile.
- */
-const MOST_CAPPED = 500;
+/** The default of `SampleSize.mostCapped`. Continuing would take minutes and yield no further quantile. */
+const MOST_CAPPED = { count: 500, share: 1 / 2 };
 /** Simulated elections needed for a result, unless fewer were requested. A tiny sample may be all split votes. */
 const FEWEST_ELECTIONS = 100;
-/** Multiple of the budget that a simulation may use to reach `FEWEST_ELECTIONS`. */
+/** Multiple of the budget that a simulation may use to reach its fewest crashes. */
 const MOST_BUDGETS = 5;
+
+/** The sample behind every shown figure, which also decides between a search's finalists. Its seed is fixed. */
+export const USUAL_SAMPLE: SampleSize = { elections: PREDICTED_ELECTIONS, seed: 1 };
+
+const partOfUsual = (share: number): SampleSize => ({
+  ...USUAL_SAMPLE,
+  elections: share * USUAL_SAMPLE.elections,
+  budgetEvents: share * MOST_EVENTS,
+  // The p99 is then clearly beyond the time cap.
+  mostCapped: { count: 10, share: 1 / 20 },
+});
+
+/** The samples on which a search explores. Each is used only for what the previous one has not ruled out. */
+export const ROUGH = partOfUsual(1 / 20);
+export const MEDIUM = partOfUsual(1 / 5);
+
+/** Returns the exploring samples that are smaller than this one, and then itself. */
+export function stagesUpTo(size: SampleSize): SampleSize[] {
+  return [...[ROUGH, MEDIUM].filter(({ elections }) => elections < size.elections), size];
+}
 
 /** Events that a simulation may spend on leaders that do not last until their crash: at first, and for each that does. */
 const MOST_WASTED = { atFirst: 150_000, perCrash: 10_000 };
@@ -50,12 +71,14 @@ export function isTooCostly(events: number, crashes: number): boolean {
 }
 
 /** Returns the test that ends a simulation of this size. */
-export function stopRule({ elections, budgetEvents }: SampleSize): (progress: Progress) => boolean {
+export function stopRule(size: SampleSize): (progress: Progress) => boolean {
+  const { elections, budgetEvents, mostCapped = MOST_CAPPED } = size;
   return ({ crashes, capped, events }) => {
-    if (crashes >= elections || capped >= Math.max(MOST_CAPPED, crashes / 2)) return true;
+    if (crashes >= elections || (capped >= mostCapped.count && capped >= mostCapped.share * crashes))
+      return true;
     // If most crashes elect nobody, there is no p99 whose interval would need more of them.
     const fewest = capped > crashes / 2 ? FEWEST_ELECTIONS : FEWEST_CRASHES;
-    if (budgetEvents === undefined) return events >= MOST_EVENTS && crashes >= fewest;
+    if (budgetEvents === undefined) return events >= (crashes < fewest ? MOST_BUDGETS : 1) * MOST_EVENTS;
     const budgets = crashes < FEWEST_ELECTIONS ? MOST_BUDGETS : 1;
     return events > budgets * budgetEvents;
   };

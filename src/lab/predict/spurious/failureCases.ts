@@ -24,7 +24,6 @@ import {
   type Demands,
   type Variant,
 } from './demands';
-import { sharedSilences } from './linkSilences';
 import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousModel';
 
 /**
@@ -63,9 +62,8 @@ export class FailureCases {
     const voteMs = (link: Distribution): number =>
       Math.max(medianOf(persist) + jitteredReplyMs(link, persist), voteRoundTripMs(link, persist));
     const jittered = withUsualJitter(usual);
-    const silencesOf = sharedSilences(usual.loss);
     const without = (failureCase: FailureCase, lost: readonly NodeId[]): Case =>
-      caseOf(failureCase, { ...jittered, down: [...usual.down, ...lost] }, voteMs, silencesOf);
+      caseOf(failureCase, { ...jittered, down: [...usual.down, ...lost] }, voteMs);
     const slowestFirst = (a: Case, b: Case): number => nearestMs(b) - nearestMs(a);
     const lostSites = siteLosses(usual)
       .filter(({ spareNodes }) => spareNodes >= 0)
@@ -81,7 +79,7 @@ export class FailureCases {
     this.#usualDay = {
       failureCase: { kind: 'usual-day' },
       survivors: [],
-      spurious: once(() => new SpuriousModel(usual, silencesOf)),
+      spurious: once(() => new SpuriousModel(usual)),
     };
   }
 
@@ -200,7 +198,6 @@ function caseOf(
   failureCase: FailureCase,
   environment: SpuriousEnvironment,
   replyMsOf: (link: Distribution) => number,
-  silencesOf = sharedSilences(environment.loss),
 ): Case {
   const running = runningNodes(environment, majorityOf(environment.nodes));
   const survivors = running
@@ -213,7 +210,7 @@ function caseOf(
   return {
     failureCase,
     survivors,
-    spurious: once(() => new SpuriousModel(environment, silencesOf)),
+    spurious: once(() => new SpuriousModel(environment)),
   };
 }
 

@@ -150,10 +150,11 @@ function timeoutsOverTcp(path: Path, rules: ElectionRules, longerMs: readonly nu
   return Math.min(1, byLoss + byJitter);
 }
 
-/** Returns a function that gives equal delays one `LinkSilences`, for links with this loss. */
-export function sharedSilences(loss: number): (delay: Distribution) => LinkSilences {
-  const made = new Map<string, LinkSilences>();
-  return (delay) => cached(made, formatDistribution(delay), () => new LinkSilences(delay, loss));
+/** The links of all models. A cluster's failure cases and its variations have mostly the same ones. */
+const links = new LruCache<LinkSilences>(1000);
+
+export function silencesOf(delay: Distribution, loss: number): LinkSilences {
+  return cached(links, `${loss} ${formatDistribution(delay)}`, () => new LinkSilences(delay, loss));
 }
 
 /** Repeats a function's last result for these rules, for as long as its other arguments are the same objects. */

@@ -20,7 +20,7 @@ import { blockedPerDay, type FollowerWrites } from './blockingWrites';
 import { oneWay, type Path } from './heartbeatPath';
 import { holdNothing, type HeldReplies } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
-import { perRules, sharedSilences, type LinkSilences } from './linkSilences';
+import { perRules, silencesOf, type LinkSilences } from './linkSilences';
 import { quantileOf, TAIL_GRID } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY } from './stallModel';
 
@@ -79,9 +79,8 @@ export class SpuriousModel {
     }));
   });
 
-  /** @param silencesOf links to share with other models of the same loss */
-  constructor(environment: SpuriousEnvironment, silencesOf = sharedSilences(environment.loss)) {
-    const { nodes, places } = environment;
+  constructor(environment: SpuriousEnvironment) {
+    const { nodes, places, loss } = environment;
     const running = runningNodes(environment, majorityOf(nodes));
     this.#environment = environment;
     this.#followers = running.length - 1;
@@ -93,8 +92,8 @@ export class SpuriousModel {
       .filter((node, at) => running.findIndex((other) => siteOfNode(other) === siteOfNode(node)) === at)
       .map((leader) => {
         const followerAt = perSite(siteOfNode, (node): Follower => {
-          const link = silencesOf(linkDelay(environment, leader, node));
-          const toMajority = silencesOf(toMajorityOf(node));
+          const link = silencesOf(linkDelay(environment, leader, node), loss);
+          const toMajority = silencesOf(toMajorityOf(node), loss);
           return { link, preVoteRound: once(() => this.#timePreVotes(link, toMajority)) };
         });
         return {
@@ -326,13 +325,12 @@ export function beatsRival({ follower, preVote }: ElectionRules, fartherMs: numb
 export class SpuriousRates {
   readonly #models: readonly SpuriousModel[];
 
-  constructor(environment: ClusterDescription) {
+  constructor(environment: SpuriousEnvironment) {
     const { ownLatency: added } = environment;
-    const silencesOf = sharedSilences(environment.loss);
     const machines = { latency: added, places: null, constantMs: medianOf(linkDelays(environment)[0]) };
     this.#models = [
-      new SpuriousModel(environment, silencesOf),
-      ...(isNone(added) ? [] : [new SpuriousModel({ ...environment, ...machines }, silencesOf)]),
+      new SpuriousModel(environment),
+      ...(isNone(added) ? [] : [new SpuriousModel({ ...environment, ...machines })]),
     ];
   }
 

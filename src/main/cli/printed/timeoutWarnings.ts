@@ -1,5 +1,5 @@
 import { preferLeaders } from '../../../lab/predict/choice/preferLeaders';
-import { crashesIfAny } from '../../../lab/predict/failovers/predictedCrashes';
+import { crashesIfAny } from '../../../lab/predict/shownFigures';
 import { firstInstability, stabilityOf } from '../../../lab/predict/choice/stability';
 import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
