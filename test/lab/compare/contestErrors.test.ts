@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { RangeContest } from '../../../src/lab/compare/rangeContest';
 import { risksIn } from '../../../src/lab/predict/forecast';
-import { failoverEnvironment } from '../../../src/lab/predict/failovers/predictedCrashes';
+import { failoverEnvironment } from '../../../src/lab/predict/failovers/failoverEnvironment';
 import { Failovers } from '../../../src/lab/predict/failovers/failover';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
@@ -37,7 +37,7 @@ function winnerOf(ranges: ReturnType<typeof rangeOf>[], seed: number) {
   for (; !contest.isOver && trials < TRIALS.continued; trials += BATCH) {
     for (const side of sides) {
       const batch = Array.from({ length: BATCH }, (_, n) => {
-        const { downtimeMs, hasSplit } = side.failovers.next(trials + n);
+        const { downtimeMs, hasSplit } = side.failovers.next();
         return trialWith({ trial: trials + n, downtimeMs, splitTerms: Number(hasSplit) });
       });
       contest.add(side, batch);

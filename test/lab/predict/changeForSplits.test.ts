@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { mean } from 'simple-statistics';
 import { expect, it } from 'vitest';
-import { predictedCrashes } from '../../../src/lab/predict/failovers/predictedCrashes';
+import { predictedCrashes } from '../../../src/lab/predict/shownFigures';
 import { chooseRange } from '../../../src/lab/predict/choice/recommendRange';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';

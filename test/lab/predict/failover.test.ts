@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Failovers } from '../../../src/lab/predict/failovers/failover';
-import type { FailoverEnvironment } from '../../../src/lab/predict/failovers/failoverDelays';
+import type { FailoverEnvironment } from '../../../src/lab/predict/failovers/failoverEnvironment';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { SYSTEMS } from '../../../src/shared/systems';

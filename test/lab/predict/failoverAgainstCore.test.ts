@@ -2,14 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { coreCrashes, needsCore } from '../../../src/lab/predict/failovers/coreCrashes';
 import { crashExperiment } from '../../../src/lab/predict/failovers/crashExperiment';
-import { failoverEnvironment, predictedCrashes } from '../../../src/lab/predict/failovers/predictedCrashes';
-import { modelledCrashes } from '../../../src/lab/predict/failovers/simulateFailovers';
+import { predictedCrashes } from '../../../src/lab/predict/shownFigures';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { describeCluster } from '../../../src/shared/predict/description';
-import { electionRules } from '../../../src/lab/predict/electionRules';
+import { sampleOf } from '../../../src/lab/predict/clusterModel';
 
 const delay = (text) => parseDistribution(String(text));
 const GUARDED = { preVote: true, checkQuorum: true };
@@ -60,7 +59,7 @@ describe('the failover model is within 5% of the Raft core at p50 and p99', () =
     const experiment = crashExperiment(cluster, { trials: elections, seed: 3 });
     const core = coreCrashes(experiment, { elections, seed: 3, budgetEvents: Infinity });
     const size = { elections: 3 * elections, seed: 1, budgetEvents: Infinity };
-    const model = modelledCrashes(electionRules(cluster), failoverEnvironment(cluster), size);
+    const model = sampleOf(cluster).take(size).simulated();
     const error = (read) => Math.abs(read(model.summary) / read(core.summary) - 1);
 
     expect(needsCore(cluster)).toBe(false);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
-import { rangeModel } from '../../../src/lab/predict/choice/recommendRange';
+import { modelOf } from '../../../src/lab/predict/clusterModel';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { describeCluster, describeExperiment, describeLive } from '../../../src/shared/predict/description';
 import { experimentIn } from '../../main/cli/raftLab';
@@ -41,6 +41,7 @@ it.each([2, 500])(
     const expected = networkOf(describeCluster(busy));
     expect(expected).toBeGreaterThan(networkOf(describeCluster(idle)));
     expect(networkOf(describeLive(busy))).toBe(expected);
-    expect(rangeModel(describeLive(busy)).spurious(timeouts).network).toBe(expected);
+    const model = modelOf(describeLive(busy));
+    expect(model.spurious().rate(model.rulesAt(timeouts)).network).toBe(expected);
   },
 );

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stabilityRules } from '../../../src/lab/predict/electionRules';
-import { ROUGH } from '../../../src/lab/predict/failovers/crashSample';
-import { chooseRange, rangeModel, recommendRange } from '../../../src/lab/predict/choice/recommendRange';
+import { ROUGH } from '../../../src/lab/predict/failovers/sampleSize';
+import { chooseRange, recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { SpuriousModel } from '../../../src/lab/predict/spurious/spuriousModel';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
@@ -92,7 +92,7 @@ describe.each(INPUTS)('a higher %s', (input) => {
     const property = fc.property(clusters, (cluster) => {
       fc.pre(isWorse(input, cluster));
       const points = ladderOf(cluster, input).map(
-        (one) => chooseRange(clusterQuestion(one, null), rangeModel, ROUGH).recommended,
+        (one) => chooseRange(clusterQuestion(one, null), ROUGH).recommended,
       );
       // A shorter heartbeat or a wider range can stand in for one round step of the minimum.
       expectRising(

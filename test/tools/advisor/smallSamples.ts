@@ -13,13 +13,11 @@ const smallCaches = new Map<number, WeakMap<object, Map<string, unknown>>>();
  */
 export function useSmallSamples(crashes = 300): void {
   const original = Object.getOwnPropertyDescriptor(Failovers.prototype, 'next')!;
-  const samples = new WeakMap<Failovers, Failover[]>();
+  const samples = new WeakMap<Failovers, { first: Failover[]; asked: number }>();
   // `vi.spyOn` would keep the arguments of millions of calls.
-  Failovers.prototype.next = function (stream) {
-    if (stream === undefined) return original.value.call(this);
-    const sample = samples.get(this) ?? [];
-    if (sample.length === 0) samples.set(this, sample);
-    return (sample[stream % crashes] ??= original.value.call(this, stream));
+  Failovers.prototype.next = function () {
+    const sample = cached(samples, this, () => ({ first: [], asked: 0 }));
+    return (sample.first[sample.asked++ % crashes] ??= original.value.call(this));
   };
   const sharedCaches = Object.getOwnPropertyDescriptors(LruCache.prototype);
   const ownCaches = cached(smallCaches, crashes, () => new WeakMap());

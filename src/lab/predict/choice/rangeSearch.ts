@@ -11,9 +11,9 @@ import {
   type Timeouts,
 } from '../../../shared/predict/advice';
 import { ACCEPTED_RISKS, isWithin, type AcceptedRisk } from '../../../shared/predict/failureCase';
-import { isNarrow, preferredRange, type RangeResult } from '../../../shared/results/rangeRule';
+import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
 import type { ClusterModel } from '../clusterModel';
-import { MEDIUM, ROUGH, type SampleSize } from '../failovers/sampleSize';
+import { explorerOf, ROUGH, type SampleSize } from '../failovers/sampleSize';
 import { survivesPauseMs } from '../spurious/stallModel';
 import { fragileWidthMs } from './fragility';
 import { MARGIN, type StabilityRule } from './stabilityRule';
@@ -21,18 +21,16 @@ import { splitShare, Widths, withWidth } from './widths';
 
 /** A limit on split votes costs too much if it multiplies the p99 downtime by more than this. */
 const TOO_COSTLY = 2;
-/** A candidate whose rough p99 estimate exceeds the goal by this factor is not given a larger sample. */
-const ROUGH_ERROR = 1.15;
 
-/** The best range for one minimum timeout and heartbeat interval. */
+/** The best range for one minimum timeout and heartbeat interval. Its figures are only as precise as its goals need. */
 export interface Choice {
   readonly point: AdvicePoint;
   /** The range that is best without limits on split votes and downtime. It is not fragile. */
   readonly preferred: AdvicePoint;
   /** The range needed to meet the limit on split votes, if it was rejected as too costly; otherwise null. */
   readonly forSplitLimit: AdvicePoint | null;
-  /** The lowest p99 downtime among the range widths compared at this minimum timeout and heartbeat interval. */
-  readonly lowestP99Ms: number;
+  /** Whether the downtime goal is within the sampling error at some width. */
+  readonly mayBeFast: boolean;
   /** The best range without the downtime goal's lower minimum. Undefined unless the minimum was lowered. */
   readonly unlowered?: AdvicePoint;
 }
@@ -131,7 +129,7 @@ function lowered(rule: StabilityRule, usual: Choice, size: SampleSize): Choice {
   for (const minMs of minimums.filter(isInReach)) {
     const rough = at(minMs, ROUGH);
     if (rough === null) break;
-    const mayFit = rough.lowestP99Ms <= ROUGH_ERROR * goal.p99DowntimeMs && shortfall(rough) < Math.log(2);
+    const mayFit = rough.mayBeFast && shortfall(rough) < Math.log(2);
     const choice = mayFit ? at(minMs, size) : null;
     if (choice?.point.feasible === true) return choice;
   }
@@ -148,8 +146,9 @@ function lowered(rule: StabilityRule, usual: Choice, size: SampleSize): Choice {
 function choose(rule: StabilityRule, timing: MinAndHeartbeat, size: SampleSize): Choice | null {
   const { model, goal, current } = rule;
   const widths = new Widths(model, timing);
-  const point = (widthMs: number): AdvicePoint => pointAt(rule, withWidth(timing, widthMs), size);
-  const p99Of = ({ widthMs }: RangeResult, stage = size): number => widths.crashes(widthMs, stage).p99Ms();
+  const exploring = explorerOf(size);
+  const point = (widthMs: number, stage: SampleSize): AdvicePoint =>
+    pointAt(rule, withWidth(timing, widthMs), stage);
   // Narrowing a range can prolong its very slowest failovers, so only a range that is narrow already may stay so.
   const mayBeNarrow = isNarrow(current.minMs, current.maxMs - current.minMs);
   const contenders = widths.contenders(
@@ -158,21 +157,22 @@ function choose(rule: StabilityRule, timing: MinAndHeartbeat, size: SampleSize):
   );
   const best = preferredRange(contenders);
   if (best === undefined) return null;
-  const preferred = point(best.widthMs);
+  const preferred = point(best.widthMs, exploring);
   const neededMs = widthForSplitLimit(rule, widths, best.widthMs, size);
-  const lowestP99Ms = Math.min(...contenders.map((result) => p99Of(result)));
-  const choice = { preferred, lowestP99Ms, forSplitLimit: null };
-  if (goal.p99DowntimeMs === Infinity) {
-    const needed = point(neededMs);
+  const choice = { preferred, mayBeFast: true, forSplitLimit: null };
+  const limitMs = goal.p99DowntimeMs;
+  if (limitMs === Infinity) {
+    if (goal.splitVotes === Infinity) return { ...choice, point: preferred };
+    const needed = point(neededMs, size);
     const isCostly = (needed.outlook.p99DowntimeMs ?? Infinity) > TOO_COSTLY * best.p99Ms;
     return isCostly ? { ...choice, point: preferred, forSplitLimit: needed } : { ...choice, point: needed };
   }
-  const isFast = (widthMs: number): boolean => widths.isFast(widthMs, goal.p99DowntimeMs, size);
-  const exploring = size === ROUGH ? ROUGH : MEDIUM;
-  const all = isFast(best.widthMs) ? contenders : widths.contenders(exploring, 0);
-  const lowest = all.reduce((a, b) => (b.p99Ms < a.p99Ms ? b : a), all[0] ?? best);
-  const widthMs = widths.all.findLast((ms) => ms >= lowest.widthMs && ms <= neededMs && isFast(ms));
-  return { ...choice, lowestP99Ms: p99Of(lowest, exploring), point: point(widthMs ?? lowest.widthMs) };
+  const fastMs = widths.all.findLast((ms) => ms <= neededMs && widths.isFast(ms, limitMs, size));
+  if (fastMs !== undefined) return { ...choice, point: point(fastMs, size) };
+  const all = widths.contenders(exploring, 0);
+  const { widthMs } = all.reduce((a, b) => (b.p99Ms < a.p99Ms ? b : a), all[0] ?? best);
+  const mayBeFast = all.some((one) => !widths.isRuledOut(one.widthMs, limitMs, exploring));
+  return { ...choice, mayBeFast, point: point(widthMs, mayBeFast ? size : exploring) };
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   meets,
   type AdviceGoal,
   type AdvicePoint,
+  type Timeouts,
   type BadDay,
   type GoalName,
   type Outlook,
@@ -63,7 +64,7 @@ export interface Instabilities {
    * holds.
    */
   readonly left: readonly Instability[];
-  /** See `RangeSearch.decidingInstability`. */
+  /** See `StabilityRule.decidingInstability`. */
   readonly deciding: Instability | null;
 }
 
@@ -73,6 +74,7 @@ interface Finding
     Pick<RangeAdvice, 'current' | 'recommended' | 'hardship' | 'withoutTraits'> {
   readonly goal: AdviceGoal;
   readonly fragileWidthMs: () => number;
+  readonly isFragileAt: (timeouts: Timeouts) => boolean;
   /** The goals that the recommended setting misses. */
   readonly missed: readonly GoalName[];
   readonly shortestMinMs: number;
@@ -334,7 +336,7 @@ function whyWidth(finding: Finding): string {
     return `The best alternative, ${rangeInWords(point)}, neither lowers p99 downtime by 10%, nor cuts split votes by a third and by two points without prolonging the slowest failovers.`;
   }
   if (point.maxMs < preferred.maxMs) {
-    const isFragile = point.maxMs - point.minMs < fragileWidthMs();
+    const isFragile = finding.isFragileAt(point);
     return `${rangeInWords(recommended)} is narrowed for the downtime goal${isFragile ? ', and so has less margin on a bad day' : ''}.`;
   }
   const hasNarrow = isNarrow(current.minMs, current.maxMs - current.minMs) && fragileWidthMs() < point.minMs;

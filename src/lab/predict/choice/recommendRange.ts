@@ -6,6 +6,7 @@ import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../../shared/cluster/node
 import { stating } from '../../../shared/cluster/traits';
 import { withUsualJitter } from '../../../shared/delays/jitter';
 import {
+  FAILOVER_GOALS,
   GOAL_NAMES,
   goalsInForce,
   MAX_LOSS,
@@ -21,22 +22,17 @@ import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
 import { curedInstabilities, type FailureCase } from '../../../shared/predict/failureCase';
 import { isSameSetting } from '../../../shared/predict/sameSetting';
 import { unstatedTraits, type WithoutTraits } from '../../../shared/predict/unstatedTraits';
-import {
-  isNarrow,
-  isWorthChanging,
-  splitsClearlyLess,
-  type ComparedRange,
-} from '../../../shared/results/rangeRule';
+import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
 import { recommendationInWords, tradeOf, type JitteredChoice, type Instabilities } from './rangeWords';
 import { jitterCaveat } from '../rateCaveats';
 import { causesOfElections } from '../removedInputs';
 import { badDayOf, withShownFigures } from '../shownFigures';
 import { modelOf, type ClusterModel } from '../clusterModel';
-import { USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
-import { fragileWidthMs } from './fragility';
+import { explorerOf, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { fragileWidthMs, isFragile } from './fragility';
 import { bestChoice, pointAt, type Choice } from './rangeSearch';
 import { StabilityRule, usualVoteMs } from './stabilityRule';
-import { once } from '../../../shared/basics/cache';
+import { splitShare } from './widths';
 
 /** @param unstated the traits for both values of which timeouts must hold */
 export function ruleFor(question: RangeQuestion, unstated = unstatedTraits(question.cluster)): StabilityRule {
@@ -70,7 +66,8 @@ export function chooseRange(question: RangeQuestion, size = USUAL_SAMPLE): Chose
   const rule = ruleFor(question);
   const { goal, model } = rule;
   const choice = bestChoice(rule, size);
-  const current = pointAt(rule, timeouts, size);
+  const isJudgedByCrashes = FAILOVER_GOALS.some((name) => goal[name] < Infinity);
+  const current = pointAt(rule, timeouts, isJudgedByCrashes ? size : explorerOf(size));
   const ofCurrent = rule.instabilitiesOf(current);
   const ifKept = { cured: [], left: ofCurrent, deciding: null };
   if (choice === null) {
@@ -129,12 +126,12 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
     hardship: hardshipOf(instabilities),
     withoutTraits: withoutTraits(question, chosen.recommended),
   };
-  const fragileBelowMs = once(() => fragileWidthMs(recommended, cluster));
-  const widthMs = current.maxMs - current.minMs;
-  const keepsFragile = keeps && isNarrow(current.minMs, widthMs) && widthMs < fragileBelowMs();
+  const isFragileAt = (timeouts: Timeouts): boolean => isFragile(withTimeouts(cluster, timeouts));
+  const keepsFragile = keeps && isFragileAt(current);
   const words = recommendationInWords({
     ...found,
-    fragileWidthMs: fragileBelowMs,
+    fragileWidthMs: () => fragileWidthMs(recommended, cluster),
+    isFragileAt,
     missed: GOAL_NAMES.filter((name) => !meets(goalsInForce(question), name, chosen.recommended.outlook)),
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
@@ -191,11 +188,10 @@ function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): Jitter
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
-function resultOf(point: AdvicePoint, model: ClusterModel, size: SampleSize): ComparedRange {
-  const { p99DowntimeMs, splitVotes } = point.outlook;
-  return p99DowntimeMs === null
-    ? { p99Ms: Infinity, splitVotes }
-    : { p99Ms: p99DowntimeMs, tailMs: model.crashesAt(point, size).tailMs, splitVotes };
+function resultOf(timeouts: Timeouts, model: ClusterModel, size: SampleSize): ComparedRange {
+  if (timeouts.heartbeatMs > timeouts.minMs) return { p99Ms: Infinity, splitVotes: 1 };
+  const crashes = model.crashesAt(timeouts, size);
+  return { p99Ms: crashes.p99Ms(), tailMs: crashes.tailMs, splitVotes: splitShare(model, timeouts, size) };
 }
 
 function noRange(reason: string): Pick<RangeAdvice, 'trade' | 'tradeParts'> {

@@ -13,7 +13,15 @@ import {
 } from '../../../shared/results/rangeRule';
 import type { ClusterModel } from '../clusterModel';
 import type { Crashes } from '../failovers/crashes';
-import { FEWEST_CRASHES, MEDIUM, ROUGH, stagesUpTo, type SampleSize } from '../failovers/sampleSize';
+import {
+  FEWEST_CRASHES,
+  FEWEST_ELECTIONS,
+  explorerOf,
+  MEDIUM,
+  ROUGH,
+  stagesUpTo,
+  type SampleSize,
+} from '../failovers/sampleSize';
 
 /** The distance from the lowest p99 at which a width is ruled out, in standard errors. */
 const RULED_OUT = 1.5;
@@ -28,8 +36,12 @@ const FEW_SPLITS = 20;
 const FIRST_SPLITS = 0.03;
 /** The exploration ends in each direction after this many widths in a row that are ruled out. */
 const LAST_STEPS = 3;
+/** The widths that the exploration skips after one whose crashes are hopeless, or too costly for a p99. */
+const SKIPPED = 2;
 /** The most widths that get a medium sample if crashes are so costly that a rough one rules out few. */
 const MOST_COSTLY_WIDTHS = 5;
+/** A medium sample decides if its p99 is known to within this factor, at one standard error on either side. */
+const PRECISE = 1.025;
 /** The error of a p99 that is scaled from the medium sample to the full one. */
 const SCALED_ERROR = 1.015;
 
@@ -78,11 +90,11 @@ export class Widths {
     // Twice a very long minimum is beyond the longest timeout.
     const rough = this.#explore(wide.length > 0 ? wide : this.all.slice(-1));
     const widths = size === ROUGH ? rough : this.#narrowDown(rough);
-    const results =
-      size === ROUGH || size === MEDIUM
-        ? widths.map((widthMs) => this.#result(widthMs, size))
-        : this.#finalists(widths, size);
-    return this.#withStrictest(results, size);
+    const exploring = explorerOf(size);
+    const results = widths.map((widthMs) => this.#result(widthMs, exploring));
+    const explored = this.#withStrictest(results, exploring);
+    if (size === exploring || this.#isPrecise(explored)) return explored;
+    return this.#withStrictest(this.#finalists(widths, size), size);
   }
 
   /** Returns a lower bound on p99 downtime without simulating: no failover ends before the first follower times out. */
@@ -93,7 +105,7 @@ export class Widths {
 
   /** Whether the p99 downtime is within a limit, with a margin. */
   isFast(widthMs: number, limitMs: number, size: SampleSize): boolean {
-    const mayBeFast = (stage: SampleSize): boolean => !this.#isRuledOut(widthMs, limitMs, stage);
+    const mayBeFast = (stage: SampleSize): boolean => !this.isRuledOut(widthMs, limitMs, stage);
     return stagesUpTo(size).every(mayBeFast) && this.crashes(widthMs, size).p99Ms(CAUTION) <= limitMs;
   }
 
@@ -135,24 +147,39 @@ export class Widths {
     let boundMs = Infinity;
     const kept: number[] = [];
     for (const widths of lists) {
-      let inRow = 0;
+      let [inRow, skipped] = [0, 0];
       for (const widthMs of widths) {
-        inRow = this.#isRuledOut(widthMs, boundMs, size) ? inRow + 1 : 0;
+        if (skipped-- > 0 && widthMs !== widths.at(-1)) continue;
+        inRow = this.isRuledOut(widthMs, boundMs, size) ? inRow + 1 : 0;
         if (inRow >= lastSteps) break;
         if (inRow > 0) continue;
         kept.push(widthMs);
-        boundMs = Math.min(boundMs, SAME_P99 * this.crashes(widthMs, size).p99Ms(RULED_OUT));
+        const found = this.crashes(widthMs, size);
+        boundMs = Math.min(boundMs, SAME_P99 * found.p99Ms(RULED_OUT));
+        if (size === ROUGH && found.crashes <= FEWEST_ELECTIONS) skipped = SKIPPED;
       }
     }
-    return kept.filter((widthMs) => !this.#isRuledOut(widthMs, boundMs, size)).sort((a, b) => a - b);
+    return kept.filter((widthMs) => !this.isRuledOut(widthMs, boundMs, size)).sort((a, b) => a - b);
   }
 
-  #isRuledOut(widthMs: number, boundMs: number, size: SampleSize): boolean {
+  /** Whether the p99 downtime is clearly above a bound. The worse it is, the fewer crashes that takes. */
+  isRuledOut(widthMs: number, boundMs: number, size: SampleSize): boolean {
     if (boundMs === Infinity) return false;
     if (this.leastP99Ms(widthMs) > boundMs) return true;
     const sample = this.#model.sampleAt(withWidth(this.#timing, widthMs));
     const { crashes, misses } = sample.screen(size, { p99DowntimeMs: boundMs, splitVotes: Infinity });
     return misses || crashes.p99Ms(-RULED_OUT) > boundMs;
+  }
+
+  /** Whether a larger sample could hardly change the choice, because no width that matters is near a jump of its p99. */
+  #isPrecise(results: readonly RangeResult[]): boolean {
+    const lowestMs = Math.min(...results.map(({ p99Ms }) => p99Ms));
+    const preferred = preferredRange(results);
+    return results.every(({ widthMs, p99Ms }) => {
+      const hopedMs = this.crashes(widthMs, MEDIUM).p99Ms(-CAUTION);
+      const matters = widthMs === preferred?.widthMs || hopedMs * PRECISE < lowestMs || p99Ms === lowestMs;
+      return !matters || p99Ms <= PRECISE * hopedMs;
+    });
   }
 
   /**

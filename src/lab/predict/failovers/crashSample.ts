@@ -5,10 +5,8 @@ import { afterWork } from '../cancellation';
 import { Crashes, type CrashLog } from './crashes';
 import { Failovers } from './failover';
 import type { FailoverEnvironment } from './failoverEnvironment';
-import { stopRule, type Progress, type SampleSize } from './sampleSize';
+import { eventCostIn, stopRule, type Progress, type SampleSize } from './sampleSize';
 
-/** In larger clusters an event counts as more work, because many events visit every server. */
-const CHEAP_EVENT_NODES = 10;
 /** Events between two looks at a cancellation: a few milliseconds. */
 const EVENTS_PER_LOOK = 20_000;
 
@@ -38,7 +36,7 @@ export class CrashSample {
   constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {
     const { nodes } = environment;
     this.#failovers = new Failovers(rules, environment, seed);
-    this.#eventCost = Math.max(1, nodes / CHEAP_EVENT_NODES);
+    this.#eventCost = eventCostIn(nodes);
     this.#log = { nodes, downtimesMs: [], oldLeaders: [], newLeaders: [], lostTerms: [] };
   }
 
@@ -75,7 +73,7 @@ export class CrashSample {
         progress.split += Number(log.lostTerms[lost++]?.outcomes.includes('split'));
       const isLast = isDone(progress, at, log);
       if (unseenEvents > (isLast ? 0 : EVENTS_PER_LOOK)) {
-        afterWork(this.#eventCost * unseenEvents);
+        afterWork(unseenEvents);
         unseenEvents = 0;
       }
       if (isLast) return cached(this.#results, progress.crashes, () => new Crashes(log, progress));

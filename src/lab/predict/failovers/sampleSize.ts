@@ -31,7 +31,7 @@ export const FEWEST_CRASHES = 400;
 /** The default of `SampleSize.mostCapped`. Continuing would take minutes and yield no further quantile. */
 const MOST_CAPPED = { count: 500, share: 1 / 2 };
 /** Simulated elections needed for a result, unless fewer were requested. A tiny sample may be all split votes. */
-const FEWEST_ELECTIONS = 100;
+export const FEWEST_ELECTIONS = 100;
 /** Multiple of the budget that a simulation may use to reach its fewest crashes. */
 const MOST_BUDGETS = 5;
 
@@ -50,10 +50,16 @@ const partOfUsual = (share: number): SampleSize => ({
 export const ROUGH = partOfUsual(1 / 20);
 export const MEDIUM = partOfUsual(1 / 5);
 
+/** Returns the largest sample on which a search of this size explores. */
+export const explorerOf = (size: SampleSize): SampleSize => (size === ROUGH ? ROUGH : MEDIUM);
+
 /** Returns the exploring samples that are smaller than this one, and then itself. */
 export function stagesUpTo(size: SampleSize): SampleSize[] {
   return [...[ROUGH, MEDIUM].filter(({ elections }) => elections < size.elections), size];
 }
+
+/** Returns the work that an event counts as. It is more in a large cluster, which needs fewer crashes for its p99. */
+export const eventCostIn = (nodes: number): number => Math.max(1, nodes / 10);
 
 /** Events that a simulation may spend on leaders that do not last until their crash: at first, and for each that does. */
 const MOST_WASTED = { atFirst: 150_000, perCrash: 10_000 };
@@ -79,8 +85,9 @@ export function stopRule(size: SampleSize): (progress: Progress) => boolean {
     // If most crashes elect nobody, there is no p99 whose interval would need more of them.
     const fewest = capped > crashes / 2 ? FEWEST_ELECTIONS : FEWEST_CRASHES;
     if (budgetEvents === undefined) return events >= (crashes < fewest ? MOST_BUDGETS : 1) * MOST_EVENTS;
-    const budgets = crashes < FEWEST_ELECTIONS ? MOST_BUDGETS : 1;
-    return events > budgets * budgetEvents;
+    const overdraft =
+      crashes < FEWEST_ELECTIONS ? (MOST_BUDGETS - 1) * Math.min(budgetEvents, MOST_EVENTS) : 0;
+    return events > budgetEvents + overdraft;
   };
 }
 

@@ -50,6 +50,8 @@ import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { instabilityWarnings, withheldIn } from '../printed/timeoutWarnings';
 import { systemCluster } from './predictedSystem';
 import { note, print } from '../../../terminal/io/output';
+import { commandBudget } from '../../../lab/predict/shownFigures';
+import { predictionProgress } from '../../../terminal/io/predictionProgress';
 
 const MOST_ELECTIONS = 100_000;
 
@@ -128,10 +130,14 @@ export const predict = command({
       id === undefined || modelled === null
         ? computePrediction(asked, null, budgetEvents)
         : predictSetting({ system: id, setting: modelled.setting }, asked, null, budgetEvents);
-    // The CLI sets no limit on work, so a slow simulation is not cut short.
-    const prediction = predictionOf(question, Infinity);
+    const withProgress = predictionProgress();
+    // A stated number of trials is never cut short.
+    const budgetEvents = texts.has('trials') ? Infinity : commandBudget(cluster);
+    const prediction = withProgress(() => predictionOf(question, budgetEvents));
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
-    const recommendation = isRecommended ? recommendationFor(question, flags.json) : null;
+    const recommendation = isRecommended
+      ? withProgress(() => recommendationFor(question, budgetEvents, flags.json))
+      : null;
     const files = filesOfFlags(flags);
     const onLoss = lossInWords(files, settings.loss);
     if (onLoss !== null) note(onLoss);
@@ -144,10 +150,12 @@ export const predict = command({
           ? rateCaveatsOf(cluster)
           : jitterCaveat(cluster, (varied, size) => predictionOf({ cluster: varied, ...size }).simulated);
     const improvements = recommendation
-      ? improvementsFor(clusterQuestion(cluster, null), recommendation.recommended, {
-          elections: trials,
-          seed: flags.seed,
-        })
+      ? withProgress(() =>
+          improvementsFor(clusterQuestion(cluster, null), recommendation.recommended, {
+            elections: trials,
+            seed: flags.seed,
+          }),
+        )
       : [];
     const withheld = withheldIn(question, id, modelled?.setting.elections);
     const isAnswered = withheld.length > 0 || recommendation !== null;
@@ -226,11 +234,12 @@ function noteWarnings(cluster: ClusterDescription, recommendation: RangeAdvice |
 
 function recommendationFor(
   { cluster, elections, seed }: PredictQuestion,
+  budgetEvents: number,
   isJson: boolean,
 ): RangeAdvice | null {
   const recommend = isJson ? recommendRange : adviseRange;
   try {
-    return recommend(clusterQuestion(cluster, null), { elections, seed, budgetEvents: Infinity });
+    return recommend(clusterQuestion(cluster, null), { elections, seed, budgetEvents });
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     note(error.message);

@@ -59,6 +59,7 @@ import { jittered, latencyOf, LINK_FLAGS, noteUnusedP99 } from './linkFlags';
 import { adviceAsText, systemAdviceAsText } from './printedAdvice';
 import { note, print } from '../../../terminal/io/output';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
+import { predictionProgress } from '../../../terminal/io/predictionProgress';
 
 const EXIT_INFEASIBLE = 1;
 
@@ -198,10 +199,11 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
       : timeoutsOf(clusterOf({ electionTimeout, heartbeat }));
   const request = requestOf(flags, { ...ASSUMED_CONDITIONS, persist: ASSUMED_WRITE });
   const environment = withTraits(request.environment, clusterOf({ transport, blockingWrites }));
-  const advice = computeAdvice({ ...request, environment, current });
+  const withProgress = predictionProgress();
+  const advice = withProgress(() => computeAdvice({ ...request, environment, current }));
   const ofSystems = requestOf(flags);
   const systems = flags.json
-    ? systemIdSchema.options.map((system) => systemAdvice({ ...ofSystems, system }))
+    ? systemIdSchema.options.map((system) => withProgress(() => systemAdvice({ ...ofSystems, system })))
     : [];
   const files = [flags.latency, flags.persist, ...(flags.places?.files ?? [])].filter(isFromFile);
   print(flags.json ? adviceAsJson(advice, systems) : adviceAsText(advice, files));
@@ -228,7 +230,7 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
     system,
     present,
   };
-  const advice = systemAdvice(request);
+  const advice = predictionProgress()(() => systemAdvice(request));
   print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
   return advice.advised.point.feasible;
 }
