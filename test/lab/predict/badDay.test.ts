@@ -106,7 +106,7 @@ it.each([
       SMALL,
     );
     const { minMs, maxMs, heartbeatMs } = recommended;
-    expect(trade).toContain(`: keeps a stable leader even ${gravest}, for a median`);
+    expect(trade).toContain(`: keeps a stable leader even ${gravest}, `);
     expect(badDayInWords(before.settings, before.badDay)).toContain('deposes healthy leaders');
     expect(deposesLeaders(badDay)).toBe(false);
     expect(simulated(clusterOf(latency, minMs, maxMs, { heartbeatMs }), 10, 60_000)).toBe(0);

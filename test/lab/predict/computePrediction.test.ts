@@ -165,7 +165,7 @@ describe('a prediction with a running cluster’s measured delays', () => {
   it('has no more split votes from slow heartbeats on a slow link, even before votes are timed', () => {
     const running = runningWith(15, { roundTripMs: 38, requestSpreadMs: [], voteDelaySpreadMs: [] });
     expect(computePrediction(requestFor(latency15, 0), running).theory.splitProbability).toBeCloseTo(
-      0.0523,
+      0.0589,
       4,
     );
     expect(floorWith(running)).toBeCloseTo(floorWith(null) + 4 * 4, 9);
@@ -215,7 +215,7 @@ describe('a cluster with absent nodes', () => {
   it('is predicted for the remaining voters, in theory and in simulation', () => {
     const { theory, simulated, assumptions } = without(1);
     // All three votes are needed: one other that times out within the latency is enough to split them.
-    expect(theory.splitProbability).toBeCloseTo(1 - 0.9 ** 3, 9);
+    expect(theory.splitProbability).toBeCloseTo(1 - (1 - 16 / 150) ** 3, 9);
     expect(simulated!.summary.firstTermSplitRate.value).toBeCloseTo(theory.splitProbability!, 1);
     expect(assumptions[0]).toBe('3 of 5 servers left to vote');
   });

@@ -89,7 +89,7 @@ it('predict offers the figures that it gives for the changed cluster', async () 
       change: { kind: 'voter', nodes: 5, added: 1 },
       recommended: recommendation.recommended,
       text: expect.stringMatching(
-        /^Use 5 nodes at 150–500 ms to cut split votes from 10\.\d% to 1\.\d% and p99 downtime from 8\d\d ms to 4\d\d ms, for one more server\.$/,
+        /^Use 5 nodes to cut split votes from 13\.\d% to 1\.\d% and p99 downtime from 79\d ms to 4\d\d ms, for one more server\.$/,
       ),
     },
   ]);
@@ -99,7 +99,7 @@ it('at most two changes are named, and a new node’s site and a higher split-vo
   expect(
     (await jsonOf('predict --nodes 4 --latency 1 --persist lognormal:12:0.8')).improvements,
   ).toHaveLength(2);
-  expect((await raftLab('predict --places a+a+b+b@20 --latency 0.3 --pre-vote')).out).toContain(
+  expect((await raftLab('predict --places a+a+b+b@10 --latency 0.3 --pre-vote')).out).toContain(
     'one more server in a.',
   );
   expect((await raftLab('advise --nodes 3 --persist 600 --no-blocking-writes')).out).toMatch(

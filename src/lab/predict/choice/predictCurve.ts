@@ -69,7 +69,10 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
   const timing = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
     const varied = withTimeouts(cluster, timeouts);
-    const crashes = sampleOf(varied).take(sampleBetween(settings.nodes, isSketch));
+    const sample = sampleOf(varied);
+    const crashes = sample.take(
+      sampleBetween(settings.nodes, isSketch && !sample.hasTaken(sampleBetween(settings.nodes))),
+    );
     return pointOf(timeouts, crashes.simulated(), isPerNode ? 0 : (splitFormula(varied) ?? 1));
   };
 

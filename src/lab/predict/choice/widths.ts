@@ -32,6 +32,8 @@ const RULED_OUT = 1.5;
 const CAUTION = 1;
 /** The count of simulated split votes below which the formula's rate serves as a lower bound. */
 const FEW_SPLITS = 20;
+/** A range whose p99 exceeds this many of its maximum timeouts counts as electing no leader. */
+const MOST_TIMEOUTS = 20;
 /** The exploration begins at the first width that has at most this split-vote rate by the formula. */
 const FIRST_SPLITS = 0.03;
 /** The exploration ends in each direction after this many widths in a row that are ruled out. */
@@ -175,10 +177,12 @@ export class Widths {
   #isPrecise(results: readonly RangeResult[]): boolean {
     const lowestMs = Math.min(...results.map(({ p99Ms }) => p99Ms));
     const preferred = preferredRange(results);
+    if (preferred === undefined) return true;
     return results.every(({ widthMs, p99Ms }) => {
       const hopedMs = this.crashes(widthMs, MEDIUM).p99Ms(-CAUTION);
-      const matters = widthMs === preferred?.widthMs || hopedMs * PRECISE < lowestMs || p99Ms === lowestMs;
-      return !matters || p99Ms <= PRECISE * hopedMs;
+      const mayBeLowest = p99Ms === lowestMs || PRECISE * hopedMs < lowestMs;
+      const mayWin = widthMs >= preferred.widthMs && hopedMs <= SAME_P99 * lowestMs;
+      return !(mayBeLowest || mayWin) || p99Ms <= PRECISE * hopedMs;
     });
   }
 
@@ -216,12 +220,18 @@ export class Widths {
     sampled = results,
   ): readonly RangeResult[] {
     const [lowest] = sampled.toSorted((a, b) => a.p99Ms - b.p99Ms);
-    const areRare = (preferredRange(results)?.splitVotes ?? 1) < FLAT_FROM_SPLITS;
-    return lowest !== undefined && areRare ? [...results, this.#result(lowest.widthMs, size, 0)] : results;
+    if (lowest === undefined) return results;
+    const stricter = [...results, this.#result(lowest.widthMs, size, 0)];
+    return (preferredRange(stricter)?.splitVotes ?? 1) < FLAT_FROM_SPLITS ? stricter : results;
   }
 
   #result(widthMs: number, size: SampleSize, errors = CAUTION): RangeResult {
-    const splitVotes = splitShare(this.#model, withWidth(this.#timing, widthMs), size);
-    return { widthMs, p99Ms: this.crashes(widthMs, size).p99Ms(errors), splitVotes };
+    const timeouts = withWidth(this.#timing, widthMs);
+    const p99Ms = this.crashes(widthMs, size).p99Ms(errors);
+    return {
+      widthMs,
+      p99Ms: p99Ms > MOST_TIMEOUTS * timeouts.maxMs ? Infinity : p99Ms,
+      splitVotes: splitShare(this.#model, timeouts, size),
+    };
   }
 }

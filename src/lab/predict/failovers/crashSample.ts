@@ -41,8 +41,11 @@ export class CrashSample {
   }
 
   take(size: SampleSize): Crashes {
-    const key = [size.elections, size.budgetEvents, size.mostCapped?.count].join();
-    return cached(this.#results, key, () => this.until(stopRule(size)));
+    return cached(this.#results, keyOf(size), () => this.until(stopRule(size)));
+  }
+
+  hasTaken(size: SampleSize): boolean {
+    return this.#results.has(keyOf(size));
   }
 
   /** Like `take`, but ends as soon as the crashes clearly miss a limit. */
@@ -92,6 +95,9 @@ export class CrashSample {
     return events;
   }
 }
+
+const keyOf = (size: SampleSize): string =>
+  [size.elections, size.budgetEvents, size.mostCapped?.count].join();
 
 function exceeds(misses: number, crashes: number, limit: number): boolean {
   return misses >= FEWEST_MISSES && wilson(misses, crashes).low > CLEAR_EXCESS * limit;
