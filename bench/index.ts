@@ -1,5 +1,6 @@
 import { cpus, totalmem } from 'node:os';
 import { checker } from './checker';
+import { chosenRanges } from './chosenRanges';
 import { comparison } from './comparison';
 import { curves } from './curves';
 import { desktop } from './desktop';
@@ -14,9 +15,8 @@ import { fastAgainstKill } from './fastAgainstKill';
 import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
 import { idle } from './idle';
-import { improvements, improvementsOnLive } from './improvements';
 import { machine } from './machine';
-import { recommendation } from './recommendation';
+import { predictions, verdictOnLive } from './predictions';
 import { replication } from './replication';
 import { machines } from './machines';
 import { runs } from './runs';
@@ -27,7 +27,6 @@ import { longStorm, storm } from './storm';
 import { sustainedLoad } from './sustainedLoad';
 import { sweep } from './sweep';
 import { trials } from './trials';
-import { unstatedTraits } from './unstatedTraits';
 import { window } from './window';
 
 const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
@@ -36,10 +35,9 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   diagnosis,
   runs,
   sweep,
-  recommendation,
-  improvements,
-  'improvements-live': improvementsOnLive,
-  'unstated-traits': unstatedTraits,
+  predictions,
+  verdict: verdictOnLive,
+  ranges: chosenRanges,
   machines,
   startup,
   machine,
@@ -72,7 +70,8 @@ const ON_REQUEST = [
   'long-storm',
   'curves',
   'comparison',
-  'improvements-live',
+  'verdict',
+  'ranges',
   'export',
   'failures',
   'many-runs',

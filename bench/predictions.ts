@@ -1,0 +1,74 @@
+import { againstBaseline, type Times } from './againstBaseline';
+import { usageOf } from './commandCost';
+import { atMost, quantile, told, type Figure } from './figure';
+import { delay, ROOT } from './lab';
+import { enter, onLive, timeMs, untilText } from './onLive';
+
+/** This file times the answers of `predict`, `advise` and Live. */
+
+/** Version 0.10.0. */
+export const BASELINE = 'd0d9ac09';
+const ROUNDS = 3;
+/** The least speed-up of any question, and of their geometric mean. */
+const SPEED_UP = { each: 1.5, mean: 2.5 };
+const QUESTIONS = [
+  'predict --nodes 5 --latency 15',
+  'predict --nodes 4 --latency 1 --persist lognormal:12:0.8',
+  'predict --nodes 9 --latency 15 --jitter 3 --loss 1%',
+  'predict --nodes 25 --latency 15',
+  'predict --places us-east+london+singapore --nodes 5 --pre-vote --check-quorum',
+  'advise --loss 1% --persist lognormal:5:0.9 --write-rate 200',
+  'advise --nodes 4 --no-pre-vote --persist lognormal:12:0.8 --goal-p99 1500',
+];
+const HARDEST = 'predict --nodes 25 --latency 15 --loss 30% --transport tcp --blocking-writes';
+const MOST_SECONDS = 5;
+
+export async function predictions(): Promise<Figure[]> {
+  const plan = { commit: BASELINE, rounds: ROUNDS, limit: 1 / SPEED_UP.each, meanLimit: 1 / SPEED_UP.mean };
+  const compared = await againstBaseline(plan, questionTimes);
+  const { cpuUs } = await usageOf(ROOT, HARDEST.split(' '));
+  return [...compared, atMost(`${HARDEST}, processor time`, cpuUs / 1e6, MOST_SECONDS, 's')];
+}
+
+async function questionTimes(root: string): Promise<Times> {
+  const times: Record<string, number> = {};
+  for (const question of QUESTIONS) times[question] = await timeMs(() => usageOf(root, question.split(' ')));
+  return times;
+}
+
+/** Nodes, and the time within which the verdict is to follow an edit, ms. */
+const ON_LIVE = [
+  [3, 500],
+  [5, 500],
+  [9, 500],
+  [25, 2000],
+] as const;
+const LATENCIES_MS = [14, 6, 22, 2, 9];
+/** Time for the curves and the offers of the previous edit to end, ms. */
+const SETTLE_MS = 5000;
+const LOOKING = 'Looking for the best range';
+
+/** Times Live's verdict after edits of the latency. Each edit is a new cluster. */
+export async function verdictOnLive(): Promise<Figure[]> {
+  const figures: Figure[] = [];
+  for (const [nodes, limitMs] of ON_LIVE) {
+    const timesMs = await onLive(ROOT, { cluster: { nodes } }, async (page) => {
+      const taken: number[] = [];
+      for (const latencyMs of LATENCIES_MS) {
+        await delay(SETTLE_MS);
+        await enter(page, /^Latency/, latencyMs);
+        const answered = async (): Promise<void> => {
+          await untilText(page, '.verdict', LOOKING);
+          await untilText(page, '.verdict', LOOKING, false);
+        };
+        taken.push(await timeMs(answered));
+      }
+      return taken;
+    });
+    figures.push(
+      atMost(`verdict after an edit, ${nodes} nodes`, quantile(timesMs, 0.5), limitMs, 'ms'),
+      told('  at most', `${Math.max(...timesMs).toFixed(0)} ms`),
+    );
+  }
+  return figures;
+}
