@@ -60,7 +60,7 @@ it('a crash has the numbers of its seed’s stream, whether or not they were kep
   ]) {
     const random = seededRandom(seed, crash);
     beginCrash(seed, crash);
-    for (let draw = 0; draw < 40; draw++)
+    for (let draw = 0; draw < 60; draw++)
       expect([crashRandom(), crashNormal()]).toEqual([random(), standardNormal(random)]);
   }
 });

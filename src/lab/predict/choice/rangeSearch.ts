@@ -97,7 +97,7 @@ function firstStable(
   acceptedRisk: AcceptedRisk,
 ): Choice | null {
   let stage = ROUGH;
-  for (let at = 0; at >= 0;) {
+  for (let at = timings.findIndex((timing) => rule.mayHold(timing, acceptedRisk)); at >= 0;) {
     const timing = timings[at];
     const choice = timing === undefined ? null : choose(rule, timing, stage);
     if (choice === null) return null;

@@ -87,6 +87,11 @@ export class StabilityRule {
     );
   }
 
+  /** Whether a minimum leaves the time for votes and replies, without which no width holds. */
+  mayHold(timing: MinAndHeartbeat, acceptedRisk: AcceptedRisk): boolean {
+    return this.model.failureCases().areRepliesInTime(this.model.rulesAt(withWidth(timing, 0)), acceptedRisk);
+  }
+
   /** Returns the minimums and heartbeats to try, in their order, beginning with the current ones. */
   timings(): MinAndHeartbeat[] {
     return minimumsFrom(this.current.minMs)

@@ -40,10 +40,14 @@ const FIRST_SPLITS = 0.03;
 const LAST_STEPS = 3;
 /** The widths that the exploration skips after one whose crashes are hopeless, or too costly for a p99. */
 const SKIPPED = 2;
+/** A width with more than this multiple of the shortest tail, and more split votes, cannot have the lowest p99. */
+const LONGEST_TAIL = 1.12;
 /** The most widths that get a medium sample if crashes are so costly that a rough one rules out few. */
 const MOST_COSTLY_WIDTHS = 5;
 /** A medium sample decides if its p99 is known to within this factor, at one standard error on either side. */
 const PRECISE = 1.025;
+/** With fewer lost terms, chance shifts the p99 of all widths alike, so that twice the error does no harm. */
+const FEW_LOST = 0.007;
 /** The error of a p99 that is scaled from the medium sample to the full one. */
 const SCALED_ERROR = 1.015;
 
@@ -136,8 +140,14 @@ export class Widths {
   #narrowDown(widths: readonly number[]): number[] {
     const rough = (widthMs: number): Crashes => this.crashes(widthMs, ROUGH);
     const bestFirst = widths.toSorted((a, b) => rough(a).tailMs - rough(b).tailMs || b - a);
+    const [best = 0] = bestFirst;
+    const mayWin = (widthMs: number): boolean =>
+      widthMs >= best || rough(widthMs).tailMs <= LONGEST_TAIL * rough(best).tailMs;
     const isCostly = bestFirst.some((widthMs) => rough(widthMs).crashes < FEWEST_CRASHES / 2);
-    return this.#notRuledOut([bestFirst.slice(0, isCostly ? MOST_COSTLY_WIDTHS : undefined)], MEDIUM);
+    return this.#notRuledOut(
+      [bestFirst.filter(mayWin).slice(0, isCostly ? MOST_COSTLY_WIDTHS : undefined)],
+      MEDIUM,
+    );
   }
 
   /**
@@ -179,10 +189,12 @@ export class Widths {
     const preferred = preferredRange(results);
     if (preferred === undefined) return true;
     return results.every(({ widthMs, p99Ms }) => {
-      const hopedMs = this.crashes(widthMs, MEDIUM).p99Ms(-CAUTION);
+      const medium = this.crashes(widthMs, MEDIUM);
+      const hopedMs = medium.p99Ms(-CAUTION);
+      const precise = medium.lostTermRate.high < FEW_LOST ? PRECISE ** 2 : PRECISE;
       const mayBeLowest = p99Ms === lowestMs || PRECISE * hopedMs < lowestMs;
       const mayWin = widthMs >= preferred.widthMs && hopedMs <= SAME_P99 * lowestMs;
-      return !(mayBeLowest || mayWin) || p99Ms <= PRECISE * hopedMs;
+      return !(mayBeLowest || mayWin) || p99Ms <= precise * hopedMs;
     });
   }
 

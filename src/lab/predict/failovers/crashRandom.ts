@@ -4,41 +4,41 @@ import { standardNormal } from '../../../node/transport/delay';
 
 /**
  * This file holds the random numbers of the crash that is being simulated. The n-th crash of a seed has the same ones
- * under every setting, so its first numbers are drawn once and kept. They are no object's, because V8 inlines only a
- * function of which there is a single one.
+ * under every setting, so they are drawn once and kept. They belong to no object, because V8 inlines a function only if
+ * there is a single one of it.
  */
 
-/** Numbers that are kept per crash. Most failovers of five nodes need fewer. */
-const KEPT = 48;
+/** Numbers that are drawn at once. A failover of three nodes needs about this many. */
+const BLOCK = 16;
+/** Blocks that are kept per crash. */
+const KEPT = 8;
 const ROWS = PREDICTED_ELECTIONS;
+const SPARE_AT = KEPT * ROWS * BLOCK;
 
-const uniforms = new Float64Array(ROWS * KEPT);
-/** The normal value of each kept number and its successor, or 0 until it is needed. */
-const normals = new Float64Array(ROWS * KEPT);
-/** The seed of each row, and the number of its crash plus 1. */
-const owners = new Float64Array(ROWS * 2);
+/** The first block of every row, then the second of every row, and so on. A spare block at the end takes all later ones. */
+const uniforms = new Float64Array(SPARE_AT + BLOCK);
+/** The normal value of each number and its successor, or 0 until it is needed. */
+const normals = new Float64Array(uniforms.length);
+const seedOfRow = new Float64Array(ROWS);
+const crashOfRow = new Int32Array(ROWS);
+const blocksOfRow = new Int32Array(ROWS);
 
-const current = { seed: 0, crash: 0, at: 0, end: 0, rest: null as Random | null };
+const current = { row: 0, blocks: 0, at: 0, end: 0, generator: null as Random | null };
 
 /** Makes `crashRandom` return the numbers of this crash, from the first. */
 export function beginCrash(seed: number, crash: number): void {
   const row = crash % ROWS;
-  current.seed = seed;
-  current.crash = crash;
-  current.at = row * KEPT;
-  current.end = current.at + KEPT;
-  current.rest = null;
-  if (owners[2 * row] === seed && owners[2 * row + 1] === crash + 1) return;
-  if (owners[2 * row + 1] !== 0) normals.fill(0, current.at, current.end);
-  owners[2 * row] = seed;
-  owners[2 * row + 1] = crash + 1;
-  const random = seededRandom(seed, crash);
-  for (let at = current.at; at < current.end; at++) uniforms[at] = random();
-  current.rest = random;
+  if (seedOfRow[row] !== seed || crashOfRow[row] !== crash) blocksOfRow[row] = 0;
+  seedOfRow[row] = seed;
+  crashOfRow[row] = crash;
+  current.row = row;
+  current.blocks = current.at = current.end = 0;
+  current.generator = null;
 }
 
 export function crashRandom(): number {
-  return current.at < current.end ? (uniforms[current.at++] ?? 0) : (current.rest ??= afterKept())();
+  if (current.at === current.end) nextBlock();
+  return uniforms[current.at++] ?? 0;
 }
 
 /** Returns `standardNormal(crashRandom)`. */
@@ -50,8 +50,22 @@ export function crashNormal(): number {
   return normals[at] ?? 0;
 }
 
-function afterKept(): Random {
-  const random = seededRandom(current.seed, current.crash);
-  for (let skipped = 0; skipped < KEPT; skipped++) random();
-  return random;
+function nextBlock(): void {
+  const { row, blocks } = current;
+  current.blocks += 1;
+  current.at = blocks < KEPT ? (blocks * ROWS + row) * BLOCK : SPARE_AT;
+  current.end = current.at + BLOCK;
+  if (blocks < (blocksOfRow[row] ?? 0)) return;
+  const generator = (current.generator ??= generatorAfter(blocks * BLOCK));
+  for (let at = current.at; at < current.end; at++) {
+    uniforms[at] = generator();
+    if (normals[at] !== 0) normals[at] = 0;
+  }
+  blocksOfRow[row] = Math.min(KEPT, blocks + 1);
+}
+
+function generatorAfter(draws: number): Random {
+  const generator = seededRandom(seedOfRow[current.row] ?? 0, crashOfRow[current.row]);
+  for (let drawn = 0; drawn < draws; drawn++) generator();
+  return generator;
 }

@@ -65,7 +65,8 @@ export class CrashSample {
   /** Returns the crashes up to the first at which `isDone`. It is given that crash's index in the log. */
   until(isDone: (progress: Progress & { split: number }, at: number, log: CrashLog) => boolean): Crashes {
     const log = this.#log;
-    const progress = { crashes: 0, capped: 0, split: 0, events: 0 };
+    // V8 would change the object's shape when the events become a fraction, unless they begin as one.
+    const progress = { crashes: 0, capped: 0, split: 0, events: Number.MIN_VALUE };
     let [lost, unseenEvents] = [0, 0];
     for (let at = 0; ; at++) {
       if (at === this.#events.length) unseenEvents += this.#simulate();

@@ -1,12 +1,6 @@
-import { majorityOf, type NodeId } from '../../../shared/basics/ids';
+import { majorityOf, serverIds, type NodeId } from '../../../shared/basics/ids';
 import type { FailedTermClass } from '../../../shared/results/trialRecord';
-import {
-  meanContactMs,
-  waitEndsMs,
-  waitQuantile,
-  type ElectionRules,
-  type Wait,
-} from '../../../shared/systems/elections';
+import { meanContactMs, waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import { FailoverDelays, type FailoverMessage } from './failoverDelays';
 import { newServer, type Server } from './failoverServer';
 import { bitOf, newCampaign, sizeOf, termOutcome, type Campaign } from './failoverTerms';
@@ -15,6 +9,7 @@ import { beginCrash, crashRandom } from './crashRandom';
 import { MessageQueue, type Message } from './messageQueue';
 import type { FailoverEnvironment } from './failoverEnvironment';
 import { LONGEST_IN_TIMEOUTS } from './sampleSize';
+import { waitsOf, type DrawnWait, type Waits } from './waits';
 
 export interface Failover {
   /** Time from the leader's crash until all others have heard the new leader, ms. Infinity if the cap was hit. */
@@ -40,7 +35,8 @@ const NO_OUTCOMES: Failover['outcomes'] = [];
  * runs Raft Lab's full core instead; `needsCore` tells where the two differ under Raft Lab's rules.
  */
 export class Failovers {
-  readonly #rules: ElectionRules;
+  /** The waits of each node, starting with node 1. */
+  readonly #waits: readonly Waits[];
   readonly #nodes: number;
   readonly #seed: number;
   #crashes = 0;
@@ -63,9 +59,16 @@ export class Failovers {
   readonly #contactMs: number;
   readonly #writesBeforeSending: boolean;
   readonly #isRanked: boolean;
+  readonly #hasPreVote: boolean;
+  readonly #refusesCandidates: boolean;
+  readonly #checksQuorum: boolean;
 
   constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {
-    this.#rules = rules;
+    const waits = waitsOf(rules);
+    this.#waits = serverIds(environment.nodes).map((node) => waitsOf(rules.ofNodes?.[node - 1] ?? rules));
+    this.#hasPreVote = rules.preVote;
+    this.#refusesCandidates = rules.refuses !== null;
+    this.#checksQuorum = rules.stepsDown !== null;
     this.#fixedLeader = environment.leader;
     this.#nodes = environment.nodes;
     this.#seed = seed;
@@ -76,13 +79,13 @@ export class Failovers {
     const contact = { ...rules, heartbeatMs: this.#contactMs };
     this.#lastMessages = new LastMessages(contact, environment, this.#delays);
     const { present } = this.#delays;
-    this.#crashed = newServer(1, rules);
-    this.#anyServer = newServer(2, rules);
+    this.#crashed = newServer(1, waits);
+    this.#anyServer = newServer(2, waits);
     this.#crashed.node = environment.leader ?? present[0] ?? 1;
-    this.#servers = [this.#anyServer, ...present.slice(2).map((_, i) => newServer(i + 3, rules))];
+    this.#servers = [this.#anyServer, ...present.slice(2).map((_, i) => newServer(i + 3, waits))];
     this.#majority = majorityOf(environment.nodes);
-    const waits = (rules.ofNodes ?? [rules]).flatMap(({ follower, candidate }) => [follower, candidate]);
-    this.#capMs = LONGEST_IN_TIMEOUTS * Math.max(...waits.map((wait) => waitQuantile(wait, 1)));
+    const timeouts = (rules.ofNodes ?? [rules]).flatMap(({ follower, candidate }) => [follower, candidate]);
+    this.#capMs = LONGEST_IN_TIMEOUTS * Math.max(...timeouts.map((wait) => waitQuantile(wait, 1)));
   }
 
   /** Simulates the next failover. The n-th has the same random numbers under any rules, so settings differ less by chance. */
@@ -142,7 +145,7 @@ export class Failovers {
     this.#lastMessages.crash();
     for (const to of this.#servers) {
       to.node = present[to.rank - (to.rank - 2 < before ? 2 : 1)] ?? to.rank;
-      to.rules = this.#rules.ofNodes?.[to.node - 1] ?? this.#rules;
+      to.waits = this.#waits[to.node - 1] ?? to.waits;
       to.phase = crashRandom();
       to.term = to.behind = 0;
       to.durableMs = -Infinity;
@@ -167,7 +170,7 @@ export class Failovers {
   }
 
   #hearLeader(server: Server, leader: Server): void {
-    const { follower, refuses } = server.rules;
+    const { follower, refuses } = server.waits;
     server.role = 'follower';
     server.campaign = null;
     server.follows = leader;
@@ -175,7 +178,7 @@ export class Failovers {
     this.#wait(server, follower);
     if (refuses === null) server.refusesUntilMs = -Infinity;
     else if (refuses === 'until-it-stands') server.refusesUntilMs = server.standsMs;
-    else server.refusesUntilMs = waitEndsMs(refuses, this.#nowMs, server.phase, crashRandom);
+    else server.refusesUntilMs = refuses.endsMs(this.#nowMs, server.phase);
   }
 
   #timeOut(server: Server): void {
@@ -187,8 +190,8 @@ export class Failovers {
     server.target *= 1 - 1 / this.#nodes;
     server.follows = null;
     server.refusesUntilMs = -Infinity;
-    if (!mayStand) this.#wait(server, server.rules.candidate);
-    else if (this.#rules.preVote) this.#ask(server, null);
+    if (!mayStand) this.#wait(server, server.waits.candidate);
+    else if (this.#hasPreVote) this.#ask(server, null);
     else this.#startTerm(server);
   }
 
@@ -221,13 +224,13 @@ export class Failovers {
     server.role = campaign === null ? 'preCandidate' : 'candidate';
     server.campaign = campaign;
     server.votes = bitOf(server.node);
-    this.#wait(server, server.rules.candidate);
+    this.#wait(server, server.waits.candidate);
     if (campaign === null) this.#sendToAll('preVoteRequest', server, server.term + 1);
     else this.#sendToAll('voteRequest', server, server.term);
   }
 
-  #wait(server: Server, wait: Wait): void {
-    server.standsMs = server.dueMs = waitEndsMs(wait, this.#nowMs, server.phase, crashRandom);
+  #wait(server: Server, wait: DrawnWait): void {
+    server.standsMs = server.dueMs = wait.endsMs(this.#nowMs, server.phase);
     if (!this.#delays.hasExactTimers) {
       server.dueMs = this.#delays.firesMs(server.node, server.dueMs);
       server.standsMs = server.dueMs + this.#delays.reactionMs();
@@ -272,8 +275,7 @@ export class Failovers {
 
   #answerCandidate({ from, to, term, log, campaign }: Message): void {
     const bit = bitOf(to.node);
-    const keepsLeader =
-      this.#nowMs < to.refusesUntilMs || (to.role === 'leader' && this.#rules.refuses !== null);
+    const keepsLeader = this.#nowMs < to.refusesUntilMs || (to.role === 'leader' && this.#refusesCandidates);
     if ((keepsLeader && term > to.term) || !this.#reachesTarget(from, to)) {
       if (campaign !== null) campaign.ignored |= bit;
       return;
@@ -283,7 +285,7 @@ export class Failovers {
     if (isFree && log >= to.log) {
       if (campaign !== null) {
         this.#vote(to, campaign);
-        this.#wait(to, to.rules.voter ?? to.rules.candidate);
+        this.#wait(to, to.waits.voter);
       }
       this.#send(campaign === null ? 'preVote' : 'vote', to, from, term, campaign);
       return;
@@ -314,7 +316,7 @@ export class Failovers {
       this.#write(to);
     }
     // A leader acts on a reply only to resend its entry or to check its quorum.
-    if (to.log < term || this.#rules.stepsDown !== null) this.#send('acknowledgement', to, from, term, null);
+    if (to.log < term || this.#checksQuorum) this.#send('acknowledgement', to, from, term, null);
   }
 
   #reachesTarget(candidate: Server, voter: Server): boolean {
@@ -331,7 +333,7 @@ export class Failovers {
   }
 
   #stepDown(server: Server): void {
-    if (server.role === 'leader') this.#wait(server, server.rules.voter ?? server.rules.candidate);
+    if (server.role === 'leader') this.#wait(server, server.waits.voter);
     server.role = 'follower';
     server.campaign = null;
   }
@@ -353,9 +355,7 @@ export class Failovers {
 
   /** Sets a leader's timer to when it steps down unless a majority answers after `answeredMs`. */
   #awaitQuorum(leader: Server, answeredMs: number): void {
-    const { stepsDown } = leader.rules;
-    leader.standsMs = leader.dueMs =
-      stepsDown === null ? Infinity : answeredMs + waitQuantile(stepsDown, 0.5);
+    leader.standsMs = leader.dueMs = answeredMs + leader.waits.stepsDownMs;
     this.#timerChanged(leader);
   }
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/basics/ids';
-import type { ElectionRules } from '../../../shared/systems/elections';
 import type { Campaign } from './failoverTerms';
+import type { Waits } from './waits';
 
 /** A server's state in a simulated failover. Times count from the leader's crash, and terms from the leader's term. */
 export interface Server {
@@ -8,8 +8,7 @@ export interface Server {
   readonly rank: number;
   /** The server's node id, which determines its site and link delays. */
   node: NodeId;
-  /** The rules that give this node's waits. */
-  rules: ElectionRules;
+  waits: Waits;
   /** Phase of the server's clock within a tick at the time of the crash, 0 to 1. */
   phase: number;
   term: number;
@@ -40,11 +39,11 @@ export interface Server {
   target: number;
 }
 
-export function newServer(rank: number, rules: ElectionRules): Server {
+export function newServer(rank: number, waits: Waits): Server {
   return {
     rank,
     node: rank,
-    rules,
+    waits,
     phase: NaN,
     term: 0,
     log: 0,

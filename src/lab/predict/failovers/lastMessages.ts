@@ -36,6 +36,10 @@ interface Streamed {
 /** Draws the heartbeats, client commands and commit notices that a leader sends before it crashes at time 0. */
 export class LastMessages {
   readonly #rules: ElectionRules;
+  /** Copies of what every draw reads, because rules have many shapes, which makes reading them slow. */
+  readonly #intervalMs: number;
+  readonly #areApart: boolean;
+  readonly #loss: number;
   readonly #environment: FailoverEnvironment;
   readonly #delays: FailoverDelays;
   /** A delay that hardly any message exceeds. */
@@ -64,6 +68,9 @@ export class LastMessages {
     const { clientLoadPerSecond = 0, loss } = environment;
     const againMs = rules.retransmits === true ? longestResendMs(rules.heartbeatMs, environment) : 0;
     this.#rules = rules;
+    this.#intervalMs = rules.heartbeatMs;
+    this.#areApart = rules.heartbeatsApart === true;
+    this.#loss = loss;
     this.#environment = environment;
     this.#delays = delays;
     this.#slowMs = delayQuantile(0.999, slowestLink(environment)) + againMs;
@@ -80,7 +87,7 @@ export class LastMessages {
 
   /** Draws where the crash falls between two heartbeats and between two commands, uniformly. */
   crash(): void {
-    const { heartbeatMs } = this.#rules;
+    const heartbeatMs = this.#intervalMs;
     this.#heartbeatMs = -heartbeatMs * crashRandom();
     // If every message arrives, and in order, only the last heartbeat counts.
     const isExtra = this.#environment.synchronisedHeartbeat === true && !this.#isOrderly;
@@ -100,12 +107,12 @@ export class LastMessages {
 
   /** Draws what one follower receives. The result is valid until the next call. */
   draw(leader: NodeId, follower: NodeId): Readonly<Received> {
-    const { heartbeatMs, heartbeatsApart = false } = this.#rules;
+    const heartbeatMs = this.#intervalMs;
     const received = this.#received;
     received.heardMs = -Infinity;
-    if (received.laterMs.length > 0) received.laterMs.length = 0;
+    while (received.laterMs.length > 0) received.laterMs.pop();
     received.missing = 0;
-    let sentMs = heartbeatsApart ? -heartbeatMs * crashRandom() : this.#heartbeatMs;
+    let sentMs = this.#areApart ? -heartbeatMs * crashRandom() : this.#heartbeatMs;
     for (
       let before = 0;
       before <= this.#underWay || this.#mayMatter(sentMs, before) || this.#isSilent();
@@ -130,7 +137,7 @@ export class LastMessages {
   #receiveInOrder(stream: Streamed[]): void {
     const received = this.#received;
     received.heardMs = -Infinity;
-    if (received.laterMs.length > 0) received.laterMs.length = 0;
+    while (received.laterMs.length > 0) received.laterMs.pop();
     // Heartbeats are drawn latest first, and sorting them would take a fifth of the simulation's time.
     if (this.#commandsEveryMs === Infinity) stream.reverse();
     else stream.sort((a, b) => a.sentMs - b.sentMs);
@@ -164,7 +171,7 @@ export class LastMessages {
   #send(leader: NodeId, follower: NodeId, sentMs: number, isCommand = false): boolean {
     const leavesMs = this.#leavesMs(sentMs);
     if (leavesMs > 0) return true;
-    if (this.#stream === null && crashRandom() < this.#environment.loss) return false;
+    if (this.#stream === null && crashRandom() < this.#loss) return false;
     const atMs = leavesMs + this.#delays.deliveredMs('heartbeat', leader, follower);
     this.#stream?.push({ sentMs, atMs, isCommand });
     this.#arrive(atMs);
@@ -182,11 +189,11 @@ export class LastMessages {
    * the entry, unless it has crashed by then.
    */
   #sendCommands(leader: NodeId, follower: NodeId): void {
-    const { loss } = this.#environment;
+    const loss = this.#loss;
     const everyMs = this.#commandsEveryMs;
     const noticeMs = this.#noticeAfterMs(leader, follower);
     const roundTripMs = loss > 0 ? this.#roundTripMs(leader, follower) : 0;
-    const nextMs = Math.min(everyMs, this.#rules.heartbeatMs);
+    const nextMs = Math.min(everyMs, this.#intervalMs);
     for (let before = 0; before <= MOST_UNDER_WAY; before++) {
       const sentMs = this.#commandMs - before * everyMs;
       const mayStayLost = loss > 0 && sentMs + nextMs + roundTripMs > 0;
@@ -202,7 +209,7 @@ export class LastMessages {
   }
 
   #heartbeatAfterMs(ms: number): number {
-    const { heartbeatMs } = this.#rules;
+    const heartbeatMs = this.#intervalMs;
     return this.#heartbeatMs + Math.ceil((ms - this.#heartbeatMs) / heartbeatMs) * heartbeatMs;
   }
 

@@ -76,11 +76,12 @@ export class MessageQueue {
       this.#overtaking.push(message.atMs, { ...message });
       return;
     }
-    for (let at = this.#end++; at > this.#first; at--) {
+    let at = this.#end++;
+    for (; at > this.#first; at--) {
       const before = messages[at - 1] ?? message;
-      if (before.atMs <= message.atMs) return;
+      if (before.atMs <= message.atMs) break;
       messages[at] = before;
-      messages[at - 1] = message;
     }
+    if (at < this.#end - 1) messages[at] = message;
   }
 }

@@ -112,12 +112,19 @@ export class FailureCases {
   ): boolean {
     const counts = ({ failureCase }: Case): boolean => !isWithin(acceptedRisk, [failureCase]);
     return (
-      this.#cases.filter(counts).every((one) => lateReplies(one, rules) === null) &&
+      this.areRepliesInTime(rules, acceptedRisk) &&
       harshestVariants(rules, this.#usual, demands).every((variant) =>
         this.#casesOf(variant.traits)
           .filter(counts)
           .every((one) => deposedLeaders(one, variant, demands) === null),
       )
+    );
+  }
+
+  /** The part of `areSurvived` that needs no rate. A wider range does not help with it. */
+  areRepliesInTime(rules: ElectionRules, acceptedRisk: AcceptedRisk): boolean {
+    return this.#cases.every(
+      (one) => isWithin(acceptedRisk, [one.failureCase]) || lateReplies(one, rules) === null,
     );
   }
 
