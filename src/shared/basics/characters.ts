@@ -1,15 +1,18 @@
-const CHARACTERS = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
+import { once } from './cache';
+
+/** Creating a segmenter loads Unicode's data, which would delay the start of every command. */
+const segmenter = once(() => new Intl.Segmenter(undefined, { granularity: 'grapheme' }));
 
 /** Splits text into user-perceived characters (graphemes), so that an emoji counts as one. */
 export function charactersOf(written: string): readonly string[] {
-  return Array.from(CHARACTERS.segment(written), ({ segment }) => segment);
+  return Array.from(segmenter().segment(written), ({ segment }) => segment);
 }
 
 /** Truncates text to `room` graphemes, ending with an ellipsis. Segments only as much of a long text as needed. */
 export function inRoom(written: string, room: number): string {
   if (written.length <= room) return written;
   const read: string[] = [];
-  for (const { segment } of CHARACTERS.segment(written)) {
+  for (const { segment } of segmenter().segment(written)) {
     if (read.length > 0 && read.length + 1 > room) {
       return `${read
         .slice(0, Math.max(1, Math.floor(room) - 1))

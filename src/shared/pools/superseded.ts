@@ -1,6 +1,7 @@
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { absorbableMs } from '../experiment/stretching';
 import type { Result } from './result';
+import { once } from '../basics/cache';
 
 /** The sum of 5 ms of latency and the usual write, below which fast mode needs slowed clocks. */
 const LOW_DELAY_MS = 6;
@@ -20,13 +21,13 @@ const TO_REPEAT: Readonly<Record<string, (result: Result) => boolean>> = {
   '0.1.0': () => true,
 };
 
-const VERSION_ORDER = new Intl.Collator('en', { numeric: true });
+const versionOrder = once(() => new Intl.Collator('en', { numeric: true }));
 
 /** Whether a result comes from a version that may have measured its settings wrongly, so that a repeat replaces it. */
 export function needsRepeat(result: Result): boolean {
   const { labVersion } = result;
   if (labVersion === undefined) return false;
   return Object.entries(TO_REPEAT).some(
-    ([last, isAffected]) => VERSION_ORDER.compare(labVersion, last) <= 0 && isAffected(result),
+    ([last, isAffected]) => versionOrder().compare(labVersion, last) <= 0 && isAffected(result),
   );
 }
