@@ -6,13 +6,19 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { folderForSuite } from '../../folders';
 import { fixturePath } from '../../testData';
+import { useSmallSamples } from '../../tools/advisor/smallSamples';
 import { raftLab, type Said } from './raftLab';
 
 /** test/fixtures/README.md describes the format of the cases. */
 
 const patterns = z.array(z.string().transform((text) => new RegExp(text, 'i'))).default([]);
 const outcome = z.strictObject({ code: z.int().default(0), shows: patterns, hides: patterns });
-const sampleCase = outcome.extend({ name: z.string(), args: z.array(z.string()), or: outcome.optional() });
+const sampleCase = outcome.extend({
+  name: z.string(),
+  smallSamples: z.boolean().default(false),
+  args: z.array(z.string()),
+  or: outcome.optional(),
+});
 
 const PATH = /\{([^}]+)\}/g;
 const COMMANDS = readdirSync(fixturePath('')).filter((name) => existsSync(fixturePath(`${name}/cases.json`)));
@@ -71,7 +77,8 @@ describe.each(COMMANDS)('%s', (command) => {
 
   it.each(casesOf(command).map((each) => [each.name, each] as const))(
     '%s',
-    async (_, { args, or, ...expected }) => {
+    async (_, { smallSamples, args, or, ...expected }) => {
+      if (smallSamples) useSmallSamples();
       expect(args[0]).toBe(command);
       const printed = await raftLab('', ...args.map((word) => expand(word, command)));
       const said = withoutFolders(printed, args, command);
