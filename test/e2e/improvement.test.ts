@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import { COMPARE_PATIENCE_MS } from './earlierTrials';
 import type { LabWindow } from './labWindow';
 import { setUpWindow } from './setUp';
-import { COMPARE_PATIENCE_MS, QUIET } from './support';
+import { QUIET } from './support';
 
 let window: LabWindow;
 
