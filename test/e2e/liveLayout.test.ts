@@ -93,17 +93,13 @@ it('the settings stand on one grid, and More settings moves no panel', async () 
   await window.button('Undo settings change').click();
 });
 
-it('a fault moves no panel at any height', async () => {
+it('a fault and long sentences move no panel at any height', async () => {
   await window.button('Crash leader').click();
   await window
     .field('Split-vote rate')
     .getByText(/with . down/)
     .first()
     .waitFor();
-  expect(await layouts()).toEqual(atRest);
-});
-
-it('long sentences move no panel at any height', async () => {
   const texts = window.page.locator(
     '.settings .foot, .answer, .comparison .verdict, .faults p, .status .event',
   );
