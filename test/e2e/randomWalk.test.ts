@@ -6,9 +6,13 @@ import { percent } from '../../src/shared/basics/format';
 import { LabWindow, type Row } from './labWindow';
 import { launchChromium, QUIET, serveLab } from './support';
 
-/** `RAFT_LAB_WALKS=3,4,5` takes other seeds. A seed decides the actions; real nodes decide who leads. */
-const SEEDS = (process.env['RAFT_LAB_WALKS'] ?? '1').split(',').map(Number);
-const ROUNDS = 3;
+/**
+ * `RAFT_LAB_WALKS=3,4,5` takes other seeds. A seed decides the actions; real nodes decide who leads. The default walk
+ * adds and removes a node, pools runs, and measures, reloads and leaves a lesson both with and without a fault.
+ */
+const SEEDS = (process.env['RAFT_LAB_WALKS'] ?? '2415').split(',').map(Number);
+/** A round has every action. */
+const ROUNDS = 2;
 const RAW_ERROR = /undefined|NaN|\[object |Error:|Invalid input|Unrecognized key|\b(cluster|conditions)\.\w+/;
 /** A correct warning whenever the test machine's disk is slow. */
 const SLOW_MACHINE = /^\d+–\d+ ms is too narrow for this machine to measure\./;
