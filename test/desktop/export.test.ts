@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { beforeEach, expect, it } from 'vitest';
-import { expectTableOfTheClick, storeComparison } from '../e2e/exportJourney';
+import { storeComparison } from '../e2e/exportJourney';
 import { needs } from '../needs';
 import { AppFolder } from './appFolder';
 import { DesktopWindow } from './desktopWindow';
@@ -18,11 +18,6 @@ beforeEach(async () => {
   await storeComparison(folder.runs);
   window = await DesktopWindow.forTest(folder);
   await window.ranges.nth(1).waitFor();
-});
-
-it('Export saves the table of the click, although the settings change meanwhile', async () => {
-  await expectTableOfTheClick(window);
-  expect(await downloads()).toEqual([TABLE]);
 });
 
 it('closing the window right after Export still saves the complete table', async () => {

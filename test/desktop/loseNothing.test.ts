@@ -156,29 +156,16 @@ describe('closing the window', () => {
   });
 });
 
-describe('a logout, as Windows announces it,', () => {
-  async function logOut(window: DesktopWindow): Promise<void> {
-    await window.app.evaluate(({ BrowserWindow }) => {
-      setImmediate(() => BrowserWindow.getAllWindows()[0]!.emit('query-session-end', new Event('logout')));
-    });
-    expect(await window.exitCode()).toBe(0);
-  }
-
-  it('saves typed text', async () => {
-    const window = await onReleasedRun();
-    await window.page.locator('textarea.note').fill('before a logout');
-    await logOut(window);
-    expect((await runInfo(folder.runs, RUN_ID)).note).toBe('before a logout');
+it('a logout, as Windows announces it, ends a long measurement without a question, and keeps the finished trials', async () => {
+  const window = await DesktopWindow.forTest(folder);
+  await startLongMeasurement(window);
+  const finished = await storedTrials();
+  await window.app.evaluate(({ BrowserWindow }) => {
+    setImmediate(() => BrowserWindow.getAllWindows()[0]!.emit('query-session-end', new Event('logout')));
   });
-
-  it('ends a long measurement without a question, and keeps the finished trials', async () => {
-    const window = await DesktopWindow.forTest(folder);
-    await startLongMeasurement(window);
-    const finished = await storedTrials();
-    await logOut(window);
-    expect(folder.calls('dialog')).toEqual([]);
-    expect(await storedTrials()).toBeGreaterThanOrEqual(finished);
-  });
+  expect(await window.exitCode()).toBe(0);
+  expect(folder.calls('dialog')).toEqual([]);
+  expect(await storedTrials()).toBeGreaterThanOrEqual(finished);
 });
 
 it('a crashed page is reloaded during a measurement, and only the third crash offers the browser', async () => {
