@@ -16,6 +16,15 @@ const NODE_FILES = [
 ] as const;
 
 /**
+ * What `help` imports, and the other modules that most commands import. Otherwise every combination of commands gets a
+ * file of its own, and `predict` loads 130 of them. Each group takes its imports along, so that the files form no cycle.
+ */
+const SHARED_CHUNKS = [
+  { name: 'help', test: /[\\/]main[\\/]cli[\\/]main\.ts$/ },
+  { name: 'common', test: /[\\/](shared|lab|node|node_modules|terminal[\\/]flags)[\\/]/, minShareCount: 13 },
+];
+
+/**
  * The forked Raft node, what it runs first and its program, in files that share no chunk with the others: what the lab
  * alone needs of their common modules would be loaded with each node (measured: 90 instead of 107 ms of processor time
  * from fork to ready). As CommonJS, which a process loads in 10 ms less.
@@ -89,6 +98,7 @@ export default defineConfig({
           cli: 'src/main/cli.ts',
           worker: 'src/main/worker.ts',
         },
+        output: { codeSplitting: { groups: SHARED_CHUNKS } },
       },
     },
   },
