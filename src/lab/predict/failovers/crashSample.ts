@@ -86,9 +86,9 @@ export class CrashSample {
 
   /** @returns the events of the new crash */
   #simulate(): number {
-    const { downtimeMs, oldLeader, newLeader, outcomes, events } = this.#failovers.next();
+    const { downtimeMs, oldLeader, newLeader, lostTerms: outcomes, events } = this.#failovers.next();
     const log = this.#log;
-    if (outcomes.length > 0) log.lostTerms.push({ at: log.downtimesMs.length, outcomes });
+    if (outcomes !== null) log.lostTerms.push({ at: log.downtimesMs.length, outcomes });
     log.downtimesMs.push(downtimeMs);
     log.oldLeaders.push(oldLeader);
     log.newLeaders.push(newLeader ?? 0);

@@ -7,7 +7,7 @@ import type { SimulatedCrashes } from '../../../shared/predict/prediction';
 import { TAIL_SHARE } from '../../../shared/results/rangeRule';
 import { WinTally } from '../../../shared/results/wins';
 import { downtimeIntervals, downtimeQuantiles } from '../../trial/downtimeQuantiles';
-import type { Failover } from './failover';
+import type { TermOutcome } from './failoverTerms';
 
 /** The simulated crashes of one setting, in their order. */
 export interface CrashLog {
@@ -17,7 +17,7 @@ export interface CrashLog {
   /** 0 for a failover that hit the time cap. */
   readonly newLeaders: NodeId[];
   /** The crashes that lost a term, with their index. */
-  readonly lostTerms: { readonly at: number; readonly outcomes: Failover['outcomes'] }[];
+  readonly lostTerms: { readonly at: number; readonly outcomes: readonly TermOutcome[] }[];
 }
 
 /** The figures of the first crashes of a log. Infinity means a downtime beyond the time cap. */

@@ -1,9 +1,8 @@
 import { majorityOf, serverIds, type NodeId } from '../../../shared/basics/ids';
-import type { FailedTermClass } from '../../../shared/results/trialRecord';
 import { meanContactMs, waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import { FailoverDelays, type FailoverMessage } from './failoverDelays';
 import { newServer, type Server } from './failoverServer';
-import { bitOf, newCampaign, sizeOf, termOutcome, type Campaign } from './failoverTerms';
+import { bitOf, newCampaign, sizeOf, termOutcome, type Campaign, type TermOutcome } from './failoverTerms';
 import { LastMessages } from './lastMessages';
 import { beginCrash, crashRandom } from './crashRandom';
 import { MessageQueue, type Message } from './messageQueue';
@@ -17,17 +16,14 @@ export interface Failover {
   readonly oldLeader: NodeId;
   /** Null if the cap was hit. */
   readonly newLeader: NodeId | null;
-  /** Number of terms that had candidates but no leader that all servers followed. */
-  readonly lostTerms: number;
-  /** The outcome of each lost term. `won` means that its leader was deposed before all servers followed it. */
-  readonly outcomes: readonly (FailedTermClass | 'won')[];
-  /** Whether the votes of a term were so divided that no candidate could have won, even without lost messages. */
-  readonly hasSplit: boolean;
+  /**
+   * The outcome of each term that had candidates but no leader that all servers followed, or null if there was none.
+   * `won` means that its leader was deposed before that.
+   */
+  readonly lostTerms: readonly TermOutcome[] | null;
   /** Number of timeouts and messages processed, as a measure of simulation cost. */
   readonly events: number;
 }
-
-const NO_OUTCOMES: Failover['outcomes'] = [];
 
 /**
  * Simulates consecutive leader crashes in virtual time under a given system's election rules. It models the last
@@ -113,25 +109,17 @@ export class Failovers {
     }
   }
 
-  #outcome(downtimeMs: number, newLeader: NodeId | null, lostTerms: number, events: number): Failover {
+  #outcome(downtimeMs: number, newLeader: NodeId | null, lost: number, events: number): Failover {
     const oldLeader = this.#crashed.node;
     this.#crashed.node = this.#fixedLeader ?? newLeader ?? oldLeader;
-    let outcomes = NO_OUTCOMES;
-    if (lostTerms > 0) {
-      const voters = this.#servers.reduce((all, { node }) => all | bitOf(node), 0);
-      outcomes = this.#campaigns
-        .slice(0, lostTerms)
-        .map((ofTerm) => termOutcome(ofTerm, voters, this.#majority));
-    }
-    return {
-      downtimeMs,
-      oldLeader,
-      newLeader,
-      lostTerms,
-      outcomes,
-      hasSplit: lostTerms > 0 && outcomes.includes('split'),
-      events,
-    };
+    const lostTerms = lost > 0 ? this.#lostTerms(lost) : null;
+    return { downtimeMs, oldLeader, newLeader, lostTerms, events };
+  }
+
+  #lostTerms(count: number): TermOutcome[] {
+    const voters = this.#servers.reduce((all, { node }) => all | bitOf(node), 0);
+    // Unlike `map`, `Array.from` gives the same kind of array before and after V8 has optimised it.
+    return Array.from(this.#campaigns.slice(0, count), (ofTerm) => termOutcome(ofTerm, voters, this.#majority));
   }
 
   /** Resets all servers to their state at the leader's crash, which is time 0. */

@@ -32,12 +32,14 @@ export function sizeOf(voters: number): number {
   return size;
 }
 
+export type TermOutcome = FailedTermClass | 'won';
+
 /** Classifies a term of a simulated failover as `classifyFailedTerm` does in a measurement. */
 export function termOutcome(
   campaigns: readonly Campaign[],
   voters: number,
   majority: number,
-): FailedTermClass | 'won' {
+): TermOutcome {
   let mildest = FAILURE_CLASSES.length;
   for (const campaign of campaigns) {
     if (campaign.isWon) return 'won';

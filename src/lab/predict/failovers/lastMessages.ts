@@ -54,7 +54,7 @@ export class LastMessages {
   readonly #commandsEveryMs: number;
   /** Cached `#noticeAfterMs`, indexed by the leader's and the follower's node id. */
   readonly #notices: number[][] = [];
-  readonly #received: Received = { heardMs: NaN, laterMs: [], missing: 0, completeMs: Infinity };
+  readonly #received: Received = { heardMs: NaN, laterMs: [NaN], missing: 0, completeMs: Infinity };
   /** The messages of the current draw, if later ones can wait for earlier ones. */
   #stream: Streamed[] | null;
   /** With blocking writes, when each of the last commands and all before it are durable at the leader, latest first. */
