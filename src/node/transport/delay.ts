@@ -3,21 +3,17 @@ import { unreachable } from '../../shared/basics/errors';
 import { histogramQuantile } from '../../shared/delays/histogram';
 import type { Random } from '../random';
 
-/**
- * Draws a non-negative delay from the distribution, ms. A fixed delay consumes no random numbers.
- *
- * @param normal a quicker equivalent of `standardNormal`
- */
-export function drawDelayMs(distribution: Distribution, random: Random, normal = standardNormal): number {
+/** Draws a non-negative delay from the distribution, ms. A fixed delay consumes no random numbers. */
+export function drawDelayMs(distribution: Distribution, random: Random): number {
   switch (distribution.kind) {
     case 'fixed':
       return distribution.ms;
     case 'uniform':
       return distribution.minMs + (distribution.maxMs - distribution.minMs) * random();
     case 'normal':
-      return Math.max(0, distribution.meanMs + distribution.sdMs * normal(random));
+      return Math.max(0, distribution.meanMs + distribution.sdMs * standardNormal(random));
     case 'lognormal':
-      return distribution.medianMs * Math.exp(distribution.sigma * normal(random));
+      return distribution.medianMs * Math.exp(distribution.sigma * standardNormal(random));
     case 'exponential':
       return -distribution.meanMs * Math.log(1 - random());
     case 'empirical':
@@ -25,18 +21,14 @@ export function drawDelayMs(distribution: Distribution, random: Random, normal =
     case 'histogram':
       return histogramQuantile(random(), distribution.buckets);
     case 'spikes':
-      return drawDelayMs(
-        random() < distribution.share ? distribution.spike : distribution.usual,
-        random,
-        normal,
-      );
+      return drawDelayMs(random() < distribution.share ? distribution.spike : distribution.usual, random);
     default:
       return unreachable(distribution);
   }
 }
 
 /** Draws a standard normal value (Box–Muller). Always consumes two uniforms, so that random streams stay aligned. */
-export function standardNormal(random: Random): number {
+function standardNormal(random: Random): number {
   const radius = Math.sqrt(-2 * Math.log(1 - random()));
   return radius * Math.cos(2 * Math.PI * random());
 }

@@ -37,8 +37,12 @@ function winnerOf(ranges: ReturnType<typeof rangeOf>[], seed: number) {
   for (; !contest.isOver && trials < TRIALS.continued; trials += BATCH) {
     for (const side of sides) {
       const batch = Array.from({ length: BATCH }, (_, n) => {
-        const { downtimeMs, hasSplit } = side.failovers.next();
-        return trialWith({ trial: trials + n, downtimeMs, splitTerms: Number(hasSplit) });
+        const { downtimeMs, lostTerms } = side.failovers.next();
+        return trialWith({
+          trial: trials + n,
+          downtimeMs,
+          splitTerms: Number(lostTerms?.includes('split') === true),
+        });
       });
       contest.add(side, batch);
     }

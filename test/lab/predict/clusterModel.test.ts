@@ -6,14 +6,11 @@ import { adviseRange, ruleFor } from '../../../src/lab/predict/choice/recommendR
 import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { modelOf, sampleOf } from '../../../src/lab/predict/clusterModel';
 import { electionRules } from '../../../src/lab/predict/electionRules';
-import { beginCrash, crashNormal, crashRandom } from '../../../src/lab/predict/failovers/crashRandom';
 import { CrashSample } from '../../../src/lab/predict/failovers/crashSample';
 import { failoverEnvironment } from '../../../src/lab/predict/failovers/failoverEnvironment';
 import { MessageQueue } from '../../../src/lab/predict/failovers/messageQueue';
 import { MEDIUM, ROUGH } from '../../../src/lab/predict/failovers/sampleSize';
 import { shownFigures } from '../../../src/lab/predict/shownFigures';
-import { seededRandom } from '../../../src/node/random';
-import { standardNormal } from '../../../src/node/transport/delay';
 import { splitFormula } from '../../../src/shared/cluster/splitProbability';
 import { withTimeouts } from '../../../src/shared/predict/advice';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
@@ -48,21 +45,6 @@ describe('a sample of crashes', () => {
     for (const { crashes, misses } of [screened(p99Ms / 3, 1), screened(Infinity, 0.001)])
       expect([misses, crashes.crashes < 500]).toEqual([true, true]);
   });
-});
-
-it('a crash has the numbers of its seed’s stream, whether or not they were kept', () => {
-  for (const [seed, crash] of [
-    [1, 7],
-    [1, 7],
-    [2, 7],
-    [1, 20_007],
-    [1, 7],
-  ]) {
-    const random = seededRandom(seed, crash);
-    beginCrash(seed, crash);
-    for (let draw = 0; draw < 60; draw++)
-      expect([crashRandom(), crashNormal()]).toEqual([random(), standardNormal(random)]);
-  }
 });
 
 it('messages arrive by their time, and simultaneous ones in the order of sending', () => {

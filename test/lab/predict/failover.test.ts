@@ -22,7 +22,7 @@ function crash(rules: ElectionRules, environment: Partial<FailoverEnvironment> =
   const all = Array.from({ length: crashes }, () => failovers.next());
   const downtimesMs = all.map(({ downtimeMs }) => downtimeMs).sort((a, b) => a - b);
   const at = (share: number): number => downtimesMs[Math.floor(share * (crashes - 1))]!;
-  return { downtimesMs, at, lost: all.filter(({ lostTerms }) => lostTerms > 0).length / crashes };
+  return { downtimesMs, at, lost: all.filter(({ lostTerms }) => lostTerms !== null).length / crashes };
 }
 
 const elections = (id: keyof typeof SYSTEMS, text = ''): ElectionRules => {

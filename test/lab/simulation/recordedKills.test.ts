@@ -32,7 +32,7 @@ function compare(system: 'vault' | 'consul', configuration: string) {
     ascending(simulated.map(({ downtimeMs }) => downtimeMs)),
     ascending(kills.map((kill) => kill['elected_ms']!)),
   )!;
-  const lost = simulated.filter(({ lostTerms }) => lostTerms > 0).length / simulated.length;
+  const lost = simulated.filter(({ lostTerms }) => lostTerms !== null).length / simulated.length;
   const { low, high } = wilson(kills.filter((kill) => kill['lost_terms']! > 0).length, kills.length);
   return {
     kills: kills.length,

@@ -119,7 +119,9 @@ export class Failovers {
   #lostTerms(count: number): TermOutcome[] {
     const voters = this.#servers.reduce((all, { node }) => all | bitOf(node), 0);
     // Unlike `map`, `Array.from` gives the same kind of array before and after V8 has optimised it.
-    return Array.from(this.#campaigns.slice(0, count), (ofTerm) => termOutcome(ofTerm, voters, this.#majority));
+    return Array.from(this.#campaigns.slice(0, count), (ofTerm) =>
+      termOutcome(ofTerm, voters, this.#majority),
+    );
   }
 
   /** Resets all servers to their state at the leader's crash, which is time 0. */

@@ -13,7 +13,7 @@ import { drawDelayMs } from '../../../node/transport/delay';
 import { TcpStreams } from '../../../node/transport/tcpStreams';
 import { SHORTEST_DELAY_MS } from '../../simulation/delayModel';
 import { seenMs, TRUE_CLOCK } from '../../simulation/serverClock';
-import { crashNormal, crashRandom } from './crashRandom';
+import { crashRandom } from './crashRandom';
 import type { FailoverEnvironment } from './failoverEnvironment';
 
 export type FailoverMessage =
@@ -36,7 +36,7 @@ function isLone(type: FailoverMessage): boolean {
 /** The index of a directed link in a table. */
 const linkOf = (from: NodeId, to: NodeId): number => (from << 5) | to;
 
-const drawnMs = (delay: Distribution): number => drawDelayMs(delay, crashRandom, crashNormal);
+const drawnMs = (delay: Distribution): number => drawDelayMs(delay, crashRandom);
 
 export class FailoverDelays {
   /** The servers that are not down, including the leader. */

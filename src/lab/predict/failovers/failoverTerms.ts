@@ -35,11 +35,7 @@ export function sizeOf(voters: number): number {
 export type TermOutcome = FailedTermClass | 'won';
 
 /** Classifies a term of a simulated failover as `classifyFailedTerm` does in a measurement. */
-export function termOutcome(
-  campaigns: readonly Campaign[],
-  voters: number,
-  majority: number,
-): TermOutcome {
+export function termOutcome(campaigns: readonly Campaign[], voters: number, majority: number): TermOutcome {
   let mildest = FAILURE_CLASSES.length;
   for (const campaign of campaigns) {
     if (campaign.isWon) return 'won';
