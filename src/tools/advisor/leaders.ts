@@ -3,7 +3,7 @@ import type { Timing } from '../../shared/cluster/settings';
 import { medianOf } from '../../shared/delays/delayTail';
 import { majorityLink, runningNodes, siteOf, type LinkedServers } from '../../shared/delays/places';
 import { siteLosses } from '../../shared/delays/siteLoss';
-import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { experimentSchema } from '../../shared/experiment/experiment';
 import {
   timeoutsOf,
   type AdviceRequest,
@@ -13,9 +13,9 @@ import {
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { crashExperiment } from '../../lab/predict/failovers/crashExperiment';
+import { shownFigures } from '../../lab/predict/shownFigures';
 import { simulateTrials } from '../../lab/simulation/simulateTrials';
-import { SummaryBuilder } from '../../lab/trial/summary';
-import type { RunSummary } from '../../shared/results/runStatistics';
+import { summarise } from '../../lab/trial/summary';
 
 /** Workload for measuring commit latency, kept light so that writes rarely queue behind each other. */
 const WRITES = { clientLoadPerSecond: 5, observeMs: 60_000 };
@@ -31,7 +31,7 @@ export type Crash = Partial<Pick<ClusterDescription, 'leader' | 'down'>>;
  * Predicts commit latency and failover downtime with the leader at each site, best first, and what the loss of that
  * site does. Empty without sites.
  *
- * @param afterCrashOf predicts a failover by a system's own election rules; defaults to the built-in Raft core
+ * @param afterCrashOf predicts a failover by a system's own election rules; defaults to those of the built-in nodes
  */
 export function leadersAdvice(
   { environment, seed }: AdviceRequest,
@@ -42,9 +42,8 @@ export function leadersAdvice(
   if (!places) return [];
   // With clients, a leader must last until its crash, which one far from its majority may not.
   const cluster = withoutLoad(describeAdvised({ environment, current: timeoutsOf(timing) }));
-  const experimentOf = (crash: Crash): Experiment =>
-    crashExperiment({ ...cluster, ...crash }, { trials: CRASHES_A_SITE, seed });
-  const failoverOf = afterCrashOf ?? ((crash: Crash) => afterCrash(experimentOf(crash)));
+  const size = { elections: CRASHES_A_SITE, seed };
+  const failoverOf = afterCrashOf ?? ((crash: Crash) => shownFigures({ ...cluster, ...crash }, size));
   // Another system's commits are simulated on the built-in nodes, but its quorum check differs from theirs.
   const commitsAt = (
     leader: NodeId,
@@ -54,7 +53,7 @@ export function leadersAdvice(
     afterCrashOf === undefined &&
     majorityMs(environment, leader, down) + medianOf(environment.persist) >= timing.electionTimeoutMinMs
       ? { commitMs: null, stepsDown: true }
-      : { commitMs: commitMsOf(experimentOf({ leader, down: [...down] })) };
+      : { commitMs: commitMsOf({ ...cluster, leader, down: [...down] }, seed) };
   const outlooks = siteLosses(environment).map(({ site, nodes, spareNodes }): LeaderOutlook => {
     const [leader = 1, ...others] = nodes;
     const failover = failoverOf({ leader });
@@ -90,31 +89,17 @@ function closestToMajority(servers: LinkedServers, down: readonly NodeId[]): Nod
   );
 }
 
-function afterCrash(crashes: Experiment): FailoverFigures {
-  const { downtimeMs, splitVoteRate } = summaryOf(crashes);
-  return {
-    p50DowntimeMs: downtimeMs.p50,
-    p99DowntimeMs: downtimeMs.p99,
-    splitVotes: splitVoteRate.value ?? 0,
-  };
-}
-
-function commitMsOf(crashes: Experiment): number | null {
+function commitMsOf(cluster: ClusterDescription, seed: number): number | null {
   const { clientLoadPerSecond, observeMs } = WRITES;
-  const writes = experimentSchema.parse({
+  const crashes = crashExperiment(cluster, { trials: 1, seed });
+  const experiment = experimentSchema.parse({
     ...crashes,
     kind: 'workload',
     cluster: { ...crashes.cluster, clientLoadPerSecond },
     observeMs,
-    trials: 1,
   });
-  return summaryOf(writes).clients?.commitP50Ms ?? null;
-}
-
-function summaryOf(experiment: Experiment): RunSummary {
-  const builder = new SummaryBuilder();
-  for (const { trial } of simulateTrials({ experiment })) builder.add(trial);
-  return builder.summary(null);
+  const trials = Array.from(simulateTrials({ experiment }), ({ trial }) => trial);
+  return summarise(trials, null).clients?.commitP50Ms ?? null;
 }
 
 function compared(a: number | null, b: number | null): number {
