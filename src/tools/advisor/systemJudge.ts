@@ -71,8 +71,6 @@ export class SystemJudge {
   readonly #acceptedRisk: AcceptedRisk;
   readonly #demands: Demands;
   readonly #crashes: number;
-  /** Cache of evaluated settings, by their text. Simulations that stopped early are not cached. */
-  readonly #known = new Map<string, JudgedSetting>();
 
   /**
    * @param present the setting in use when the user observed elections
@@ -191,7 +189,7 @@ export class SystemJudge {
   }
 
   judge(setting: SystemSetting): JudgedSetting {
-    return this.#known.get(setting.text) ?? this.#judged(setting, this.#simulate(setting.elections, {}));
+    return this.#judged(setting, this.#simulate(setting.elections, {}));
   }
 
   /** Evaluates servers that differ: failover with each one's own setting, and stability with the weakest combination. */
@@ -204,18 +202,12 @@ export class SystemJudge {
 
   /** Evaluates a setting like `judge`, but stops early, with rough figures, once a goal is clearly missed. */
   screen(setting: SystemSetting): JudgedSetting {
-    return (
-      this.#known.get(setting.text) ??
-      this.#judged(setting, this.#simulate(setting.elections, { screens: true }))
-    );
+    return this.#judged(setting, this.#simulate(setting.elections, { screens: true }));
   }
 
   /** Evaluates a setting like `judge`, but on the smaller sample even if a goal depends on the simulation. */
   sketch(setting: SystemSetting): JudgedSetting {
-    return (
-      this.#known.get(setting.text) ??
-      this.#judged(setting, this.#simulate(setting.elections, { crashes: CRASHES }))
-    );
+    return this.#judged(setting, this.#simulate(setting.elections, { crashes: CRASHES }));
   }
 
   /** Returns the goals on which a setting gets the given verdict. */
@@ -267,8 +259,6 @@ export class SystemJudge {
         !this.reliesOnAppends(setting) &&
         GOAL_NAMES.every((name) => verdictOn(this.goal, name, outlook, verified) !== 'fails'),
     };
-    const judged = { setting, point, verified, lostTermRate: crashes.lostTermRate.value ?? 0 };
-    if (verified.elections === this.#crashes) this.#known.set(setting.text, judged);
-    return judged;
+    return { setting, point, verified, lostTermRate: crashes.lostTermRate.value ?? 0 };
   }
 }

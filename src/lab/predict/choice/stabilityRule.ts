@@ -93,11 +93,11 @@ export class StabilityRule {
   }
 
   /** Returns the minimums and heartbeats to try, in their order, beginning with the current ones. */
-  timings(): MinAndHeartbeat[] {
-    return minimumsFrom(this.current.minMs)
+  readonly timings = once((): readonly MinAndHeartbeat[] =>
+    minimumsFrom(this.current.minMs)
       .filter((ms) => ms >= this.shortestMinMs)
-      .flatMap((ms) => this.timingsAt(ms));
-  }
+      .flatMap((ms) => this.timingsAt(ms)),
+  );
 
   timingsAt(minMs: number): MinAndHeartbeat[] {
     const limitMs = (1000 * (this.model.cluster.nodes - 1)) / (this.goal.heartbeatsPerSecond ?? Infinity);
