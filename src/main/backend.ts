@@ -7,16 +7,8 @@ import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { performForUser } from '../lab/faults/actions';
 import { performFailureStep } from '../lab/faults/failureActions';
-import {
-  caveats,
-  curve,
-  forecast,
-  helps,
-  predict,
-  prefer,
-  recommend,
-  stability,
-} from '../lab/predict/predict';
+import type { Answers, Calculation, Inputs } from '../lab/predict/calculations';
+import { calculate } from '../lab/predict/predict';
 import { PendingPredictions } from '../lab/predict/pendingPredictions';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { NO_FAULTS, predictedExperimentOf } from '../shared/pools/setup';
@@ -71,8 +63,13 @@ import { storedResults } from './storedResults';
 import { openQueue } from './toolList';
 import { withWarmHosts } from '../lab/spawn/warmHosts';
 
+const caveats = (...inputs: Inputs['runCaveatsIn']): Promise<Answers['runCaveatsIn']> =>
+  calculate('runCaveatsIn', inputs);
+
 const makeReport: MakeReport = async (folder, runId) =>
-  runReportPage(await readRunReport(folder, runId, predict, caveats));
+  runReportPage(
+    await readRunReport(folder, runId, (...inputs) => calculate('computePrediction', inputs), caveats),
+  );
 
 /** Renders the report of a sweep cell without a simulated comparison: cells do not record the machine's delays. */
 const makeCellReport: MakeReport = async (folder, runId) =>
@@ -80,7 +77,7 @@ const makeCellReport: MakeReport = async (folder, runId) =>
     await readRunReport(
       folder,
       runId,
-      (question, running) => predict({ ...question, elections: 0 }, running),
+      (question, running) => calculate('computePrediction', [{ ...question, elections: 0 }, running]),
       caveats,
     ),
   );
@@ -116,6 +113,10 @@ export function labBackend({
   const { deleteSweep, ...stored } = storedResults(runsFolder, sweepsFolder, files);
   const machines = new SweepMachines(openQueue);
   const predictions = new PendingPredictions();
+  const predicted = <Name extends Calculation>(
+    name: Name,
+    ...inputs: Inputs[Name]
+  ): Promise<Awaited<Answers[Name]>> => predictions.run((flag) => calculate(name, inputs, flag));
   const binaryOf = async (system: MeasuredSystem): Promise<string> =>
     (await requireProgram(system, (await programs.read())[system])).path;
   const membersOf = async (sweep: Sweep) =>
@@ -197,7 +198,7 @@ export function labBackend({
         foldersOf: async (parts) => (await openParts(parts)).map(({ folder }) => folder),
         predictions,
       }),
-    predict: (question, running) => predictions.run((flag) => predict(question, running, undefined, flag)),
+    predict: (question, running) => predicted('computePrediction', question, running),
     cancelPredictions: predictions.cancel,
     sweeps: {
       create: async (sweep) => {
@@ -232,21 +233,19 @@ export function labBackend({
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) =>
-        predictions.run((flag) => recommend(clusterQuestion(describeLive(settings), target), flag)),
+        predicted('recommendRange', clusterQuestion(describeLive(settings), target)),
       whatHelps: ({ settings, target }) =>
-        predictions.run((flag) => helps(clusterQuestion(describeLive(settings), target), flag)),
-      prefer: (request) => predictions.run((flag) => prefer(request, flag)),
-      stability: (cluster) => stability(describeLive(cluster)),
+        predicted('whatHelps', clusterQuestion(describeLive(settings), target)),
+      prefer: ({ settings, nodes }) => predicted('settingsPreferring', settings, nodes),
+      stability: (cluster) => calculate('stabilityOf', [describeLive(cluster)]),
       forecast: ({ settings, system, faults }) =>
-        predictions.run((flag) => forecast(describeLive({ ...settings, ...faults, system }), flag)),
+        predicted('forecastFor', describeLive({ ...settings, ...faults, system })),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
-        predictions.run((flag) => caveats(predictedExperimentOf({ settings, system, own }), flag)),
-      predictCurve: (request) => predictions.run((flag) => curve(request, flag)),
+        predicted('runCaveatsIn', predictedExperimentOf({ settings, system, own })),
+      predictCurve: (request) => predicted('predictCurve', request),
       agreement: (runId) =>
         predictions.run((flag) =>
-          agreementOnDisk(runsFolder, runId, (question, running, budgetEvents) =>
-            predict(question, running, budgetEvents, flag),
-          ),
+          agreementOnDisk(runsFolder, runId, (...inputs) => calculate('computePrediction', inputs, flag)),
         ),
       exportRun: async (request) =>
         files.offer(await exportRun(runsFolder, request, makeReport), [request.runId]),

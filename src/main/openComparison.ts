@@ -2,7 +2,7 @@ import type { Cluster } from '../lab/cluster/cluster';
 import { RangeContest, type Contestant } from '../lab/compare/rangeContest';
 import type { CancelFlag } from '../lab/predict/cancellation';
 import type { PendingPredictions } from '../lab/predict/pendingPredictions';
-import { risks } from '../lab/predict/predict';
+import { calculate } from '../lab/predict/predict';
 import type { RunEvent } from '../lab/processes/placement';
 import { runSideBySide } from '../lab/processes/runSideBySide';
 import type { Attendant } from '../lab/runs/heldFiles';
@@ -68,7 +68,7 @@ export async function openComparison(
     Promise.all(
       contestants.map(async (range) => ({
         ...range,
-        risks: await risks(range.described, range.experiment.kind, flag),
+        risks: await calculate('risksFor', [range.described, range.experiment.kind], flag),
       })),
     );
   return {

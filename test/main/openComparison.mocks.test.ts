@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { isCancelled } from '../../src/lab/predict/cancellation';
 import { PendingPredictions } from '../../src/lab/predict/pendingPredictions';
-import { risks } from '../../src/lab/predict/predict';
+import { calculate } from '../../src/lab/predict/predict';
 import { openComparison } from '../../src/main/openComparison';
 import { RangeContest } from '../../src/lab/compare/rangeContest';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { describeExperiment } from '../../src/shared/predict/description';
 
-vi.mock('../../src/lab/predict/predict', () => ({ risks: vi.fn() }));
+vi.mock('../../src/lab/predict/predict', () => ({ calculate: vi.fn() }));
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -29,7 +29,7 @@ it.each([
   [false, range.settings],
   [true, undefined],
 ])('a winner is applied unless it is in doubt (%s)', async (isInDoubt, better) => {
-  vi.mocked(risks).mockResolvedValue({ risk: null, isFragile: false });
+  vi.mocked(calculate).mockResolvedValue({ risk: null, isFragile: false });
   vi.spyOn(RangeContest.prototype, 'winner', 'get').mockReturnValue(range as never);
   vi.spyOn(RangeContest.prototype, 'isInDoubt', 'get').mockReturnValue(isInDoubt);
   const parts = { ...PARTS, predictions: new PendingPredictions() };
@@ -51,7 +51,7 @@ it.each([
     })
     .catch(() => undefined);
   // Both run in one thread.
-  vi.mocked(risks).mockImplementation(() => endless.then(() => ({ risk: null, isFragile: false })));
+  vi.mocked(calculate).mockImplementation(() => endless.then(() => ({ risk: null, isFragile: false })));
   const parts = { ...PARTS, predictions };
   const [stop, ended] = [new AbortController(), vi.fn()];
   void openComparison([range, range], { target: null }, parts)

@@ -30,7 +30,9 @@ describe('predictions in a thread', () => {
     const used = (thread = new WorkerThread<PredictCalls>(WORKER_ENTRY));
     const pending = new PendingPredictions();
     const ask = (asked) =>
-      pending.run((flag) => used.ask((calls) => calls.predict(asked, null, Infinity, flag)));
+      pending.run((flag) =>
+        used.ask((calls) => calls.calculate('computePrediction', [asked, null, Infinity], flag)),
+      );
     const endless = ask({
       cluster: describeCluster({ ...DEFAULT_SETTINGS, ...change }),
       elections: 100_000,
@@ -44,7 +46,9 @@ describe('predictions in a thread', () => {
 
   it('equal those computed without a thread', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
-    const there = await thread.ask((calls) => calls.predict(request, null, UNHURRIED_MS));
+    const there = await thread.ask((calls) =>
+      calls.calculate('computePrediction', [request, null, UNHURRIED_MS]),
+    );
     const here = computePrediction(request, null, UNHURRIED_MS);
     expect(there.simulated?.downtimesMs).toHaveLength(200);
     expect(there.simulated?.downtimesMs).toEqual(here.simulated?.downtimesMs);
@@ -54,10 +58,12 @@ describe('predictions in a thread', () => {
   it('do not block the event loop', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     // The first question also starts the thread.
-    await thread.ask((calls) => calls.predict(request, null));
+    await thread.ask((calls) => calls.calculate('computePrediction', [request, null]));
     let answered = false;
     const prediction = thread
-      .ask((calls) => calls.predict({ ...request, elections: 1_000_000 }, null, UNHURRIED_MS))
+      .ask((calls) =>
+        calls.calculate('computePrediction', [{ ...request, elections: 1_000_000 }, null, UNHURRIED_MS]),
+      )
       .finally(() => (answered = true));
     const ended = expect(prediction).rejects.toThrow(/the thread was terminated/);
     // Of a loop that is not free, the first turn comes after the answer.
@@ -70,26 +76,29 @@ describe('predictions in a thread', () => {
   it('fail when the thread exits, and later ones use a new thread', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     const interrupted = thread.ask((calls) =>
-      calls.predict({ ...request, elections: 1_000_000 }, null, UNHURRIED_MS),
+      calls.calculate('computePrediction', [{ ...request, elections: 1_000_000 }, null, UNHURRIED_MS]),
     );
     const failed = expect(interrupted).rejects.toThrow(/the thread was terminated/);
     await thread.close();
     await failed;
     expect(
-      (await thread.ask((calls) => calls.predict(request, null, UNHURRIED_MS))).simulated?.summary.trials,
+      (await thread.ask((calls) => calls.calculate('computePrediction', [request, null, UNHURRIED_MS])))
+        .simulated?.summary.trials,
     ).toBe(200);
   });
 
   it('fail with the reason when the thread cannot start', async () => {
     thread = new WorkerThread<PredictCalls>('/nowhere/worker.js');
-    await expect(thread.ask((calls) => calls.predict(request, null))).rejects.toThrow(/nowhere/);
+    await expect(
+      thread.ask((calls) => calls.calculate('computePrediction', [request, null])),
+    ).rejects.toThrow(/nowhere/);
   });
 });
 
 describe('a thread that is being closed', () => {
   it('keeps the process alive even if its last call finishes during the close', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
-    await thread.ask((calls) => calls.predict(request, null));
+    await thread.ask((calls) => calls.calculate('computePrediction', [request, null]));
     const unref = vi.spyOn(Worker.prototype, 'unref');
     onTestFinished(() => {
       unref.mockRestore();
@@ -104,9 +113,9 @@ describe('a thread that is being closed', () => {
 
   it('passes a new call to a new thread, which the next close terminates', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
-    await thread.ask((calls) => calls.predict(request, null));
+    await thread.ask((calls) => calls.calculate('computePrediction', [request, null]));
     const closed = thread.close();
-    const answer = thread.ask((calls) => calls.predict(request, null, UNHURRIED_MS));
+    const answer = thread.ask((calls) => calls.calculate('computePrediction', [request, null, UNHURRIED_MS]));
     expect((await answer).simulated?.summary.trials).toBe(200);
     await closed;
     const terminate = vi.spyOn(Worker.prototype, 'terminate');

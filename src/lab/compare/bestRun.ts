@@ -22,7 +22,7 @@ import { whyAllUnstable } from '../../shared/predict/stability';
 import { withoutTraitsInWords } from '../../shared/predict/unstatedTraits';
 import type { BestRange } from '../../shared/results/runs/comparison';
 import { describeExperiment } from '../../shared/predict/description';
-import { risks } from '../predict/predict';
+import { calculate } from '../predict/predict';
 
 /** Returns what runs must share to be judged together: all but their design. */
 function conditionsOf(result: Result): string {
@@ -47,7 +47,11 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
   const all = await Promise.all(
     results.map(async (result): Promise<JudgedDesign> => {
       const { experiment } = result;
-      const judged = judgedRange(result, await risks(describeExperiment(experiment), experiment.kind), null);
+      const judged = judgedRange(
+        result,
+        await calculate('risksFor', [describeExperiment(experiment), experiment.kind]),
+        null,
+      );
       return { ...judged, settings: designBeside(result, own), experiment };
     }),
   );

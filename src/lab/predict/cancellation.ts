@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 
 /**
- * This file lets one thread cancel a prediction that runs in another, and a command show its progress. A simulation reads no messages, and terminating
- * its thread would lose the compiled code and the cached samples.
+ * This file lets one thread cancel a prediction that runs in another, and a command show its progress. A
+ * simulation reads no messages, and terminating its thread would lose the compiled code and the cached samples.
  */
 
 export type CancelFlag = Int32Array;

@@ -10,7 +10,7 @@ import type { Sweep } from '../../shared/sweep/sweep';
 import type { SweepCell } from '../../shared/sweep/sweepData';
 import { measuredStallsPerDay } from '../predict/expectedSpurious';
 import type { CellPrediction } from '../predict/forecast';
-import { predictCell } from '../predict/predict';
+import { calculate } from '../predict/predict';
 
 /** A sweep is read again for each export, and when it is opened or resumed. */
 const kept = new LruCache<CellPredictions>(16);
@@ -36,7 +36,10 @@ export class CellPredictions {
   async obtain(cell: number, experiment: Experiment): Promise<void> {
     if (this.has(cell)) return;
     try {
-      this.#known.set(cell, await cached(this.#asked, cell, () => predictCell(experiment, this.#rivals)));
+      this.#known.set(
+        cell,
+        await cached(this.#asked, cell, () => calculate('cellPrediction', [experiment, this.#rivals])),
+      );
     } finally {
       this.#asked.delete(cell);
     }

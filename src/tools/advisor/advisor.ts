@@ -13,7 +13,7 @@ export interface AdviseCalls {
   adviseTradeOff: typeof adviseTradeOff;
 }
 
-type Thread = WorkerThread<AdviseCalls & PredictCalls>;
+type Thread = WorkerThread<AdviseCalls & PredictCalls<'recommendRange'>>;
 
 /** Computes advice in a worker thread, one request at a time. A new request cancels the one in flight. */
 export class Advisor {
@@ -42,7 +42,9 @@ export class Advisor {
   async range(request: AdviceRequest): Promise<Recommendation> {
     const question = adviceQuestion(request);
     if (this.#entry === null) return recommendRange(question);
-    return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.recommend(question)));
+    return this.#ask(this.#entry, (thread) =>
+      thread.ask((calls) => calls.calculate('recommendRange', [question])),
+    );
   }
 
   async #ask<T>(entry: string, question: (thread: Thread) => Promise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { mean, sampleVariance } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { predict } from '../../../src/lab/predict/predict';
+import { calculate } from '../../../src/lab/predict/predict';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
@@ -227,6 +227,8 @@ describe('a cluster with absent nodes', () => {
   });
 });
 
-it('predict returns a result directly when the lab runs from source', async () => {
-  expect((await predict(requestFor({}, 10), null)).simulated?.summary.trials).toBe(10);
+it('a calculation returns its result directly when the lab runs from source', async () => {
+  expect((await calculate('computePrediction', [requestFor({}, 10), null])).simulated?.summary.trials).toBe(
+    10,
+  );
 });

@@ -1,13 +1,13 @@
 // @module-tag slow
 import { beforeEach, expect, it, vi } from 'vitest';
-import { predictCell } from '../../../src/lab/predict/predict';
+import { calculate } from '../../../src/lab/predict/predict';
 import { countSweep, loadSweep } from '../../../src/lab/sweep/library';
 import { runSweep } from '../../../src/lab/sweep/runSweep';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { folderForTest } from '../../folders';
 
-vi.mock('../../../src/lab/predict/predict', () => ({ predictCell: vi.fn() }));
+vi.mock('../../../src/lab/predict/predict', () => ({ calculate: vi.fn() }));
 
 const stability = { risk: 'unstable', isFragile: false, survivesPauseMs: 75 } as const;
 const { signal } = new AbortController();
@@ -15,7 +15,7 @@ let folder: string;
 let seed = 0;
 beforeEach(() => {
   folder = folderForTest();
-  vi.mocked(predictCell).mockReset().mockResolvedValue({ spuriousPerDay: 7, stability });
+  vi.mocked(calculate).mockReset().mockResolvedValue({ spuriousPerDay: 7, stability });
 });
 
 /** Each sweep has another seed, so that it shares no predictions with an earlier one. */
@@ -32,7 +32,7 @@ const create = (engine: string) =>
 
 it('a sweep on real nodes predicts all its cells before it starts a node', async () => {
   const fork = () => {
-    throw new Error(`forked after ${vi.mocked(predictCell).mock.settledResults.length} predictions`);
+    throw new Error(`forked after ${vi.mocked(calculate).mock.settledResults.length} predictions`);
   };
   await expect(runSweep(await create('processes'), { spawner: { fork }, signal })).rejects.toThrow(
     'forked after 3 predictions',
@@ -41,12 +41,12 @@ it('a sweep on real nodes predicts all its cells before it starts a node', async
 
 it('a stop ends the predictions of a sweep on real nodes', async () => {
   const [log, stop] = [await create('processes'), new AbortController()];
-  vi.mocked(predictCell).mockImplementation(() => {
+  vi.mocked(calculate).mockImplementation(() => {
     stop.abort();
     return Promise.resolve({ spuriousPerDay: 7, stability });
   });
   await runSweep(log, { spawner: { fork: () => expect.unreachable() }, signal: stop.signal });
-  expect(predictCell).toHaveBeenCalledOnce();
+  expect(calculate).toHaveBeenCalledOnce();
   expect(log.progress.state).toBe('stopped');
 });
 
@@ -57,6 +57,6 @@ it('a cell is never shown without its prediction, which loading the sweep does n
   expect(new Set(shown)).toEqual(new Set(['unstable']));
   const { cells } = await loadSweep(folder, log.sweepId);
   expect(cells[2]).toMatchObject({ stability, summary: { trials: 120, calculatedSpuriousPerDay: 7 } });
-  expect(predictCell).toHaveBeenCalledTimes(3);
+  expect(calculate).toHaveBeenCalledTimes(3);
   expect((await countSweep(folder, log.sweepId)).cells[2]).not.toHaveProperty('stability');
 });
