@@ -4,13 +4,11 @@ import type { Environment } from '../../shared/experiment/environment';
 import type { ClusterDescription } from '../../shared/predict/description';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
-import { USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
+import { MEDIUM, ROUGH, USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
 import { crashesIfAny } from './shownFigures';
 
 /** Jitter is worth a line if it multiplies the split-vote rate by `times` and adds `points` to it. */
 const NOTABLE = { times: 2, points: 0.01 };
-/** A first sample, which rules out most clusters at a twentieth of the cost. */
-const GLANCE: SampleSize = { ...USUAL_SAMPLE, elections: 1000 };
 
 const notableFrom = (rate: number): number => Math.max(NOTABLE.times * rate, rate + NOTABLE.points);
 
@@ -37,8 +35,11 @@ export function jitterCaveat(
   const jittered = withUsualJitter(constant);
   const rate = (cluster: ClusterDescription, size: SampleSize) =>
     simulate(cluster, size)?.summary.splitVoteRate;
-  const atMost = rate(jittered, GLANCE)?.high ?? 0;
-  if (atMost < notableFrom(0) || atMost < notableFrom(rate(constant, GLANCE)?.low ?? 1)) return {};
+  const mayBeNotable = (size: SampleSize): boolean => {
+    const atMost = rate(jittered, size)?.high ?? 0;
+    return atMost >= notableFrom(0) && atMost >= notableFrom(rate(constant, size)?.low ?? 1);
+  };
+  if (![ROUGH, MEDIUM].every(mayBeNotable)) return {};
   const [before, after] = [rate(constant, USUAL_SAMPLE), rate(jittered, USUAL_SAMPLE)];
   if (after === undefined || (after.value ?? 0) < notableFrom(before?.value ?? 1)) return {};
   return { withJitter: { ...rateOf(after), jitterMs: constant.places ? null : USUAL_JITTER * longestMs } };
