@@ -27,8 +27,8 @@ import { MEDIUM, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
 import { usualVoteMs } from './stabilityRule';
 
 /**
- * This file tries single changes to a cluster (docs/advisor.md), on the same random numbers. A medium sample ranks them,
- * and one that is offered has the range that the changed cluster is recommended.
+ * This file tries single changes to a cluster (docs/advisor.md). Each gets a range of its own, by the same rule and on
+ * the same random numbers as the unchanged cluster, but from a fifth of the sample, to save time.
  */
 
 const MOST_OFFERED = 2;
@@ -83,16 +83,11 @@ interface Advised {
 }
 
 /** Returns the setting for a changed cluster if that is stable and may be clearly better, or else null. */
-function betterWith(
-  change: Change,
-  question: RangeQuestion,
-  before: Advised,
-  size: SampleSize,
-): Advised | null {
+function betterWith(change: Change, question: RangeQuestion, before: Advised): Advised | null {
   const cluster = withChange(question.cluster, change);
   const model = modelOf(cluster);
   if (isHopeless(model, question, before)) return null;
-  const { choice, recommended: point, instabilities } = chooseRange({ ...question, cluster }, size);
+  const { choice, recommended: point, instabilities } = chooseRange({ ...question, cluster }, MEDIUM);
   const goal = goalsInForce(question);
   const isStable =
     choice !== null &&
@@ -100,7 +95,7 @@ function betterWith(
     point.minMs >= usualVoteMs(cluster) &&
     meets(goal, 'spuriousPerDay', point.outlook);
   if (!isStable) return null;
-  const estimate = model.crashesAt(point, size);
+  const estimate = model.crashesAt(point, MEDIUM);
   const [from, to] = [compared(before.estimate), compared(estimate)];
   const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
   const isBetter =
@@ -129,17 +124,17 @@ function isHopeless(changed: ClusterModel, { cluster }: RangeQuestion, before: A
 type Tried = Advised & { readonly change: Change };
 
 /** Returns the changes that may be clearly better, the best first. Changes that help alike keep their order. */
-function ranked(changes: readonly Change[], question: RangeQuestion, before: Advised): Change[] {
+function ranked(changes: readonly Change[], question: RangeQuestion, before: Advised): Tried[] {
   const found: Tried[] = [];
   for (const change of changes) {
-    const after = betterWith(change, question, before, MEDIUM);
+    const after = betterWith(change, question, before);
     if (after === null) continue;
     const at = found.findIndex(({ estimate }) =>
       isWorthChanging(compared(estimate), compared(after.estimate)),
     );
     found.splice(at < 0 ? found.length : at, 0, { ...after, change });
   }
-  return found.map(({ change }) => change);
+  return found;
 }
 
 /**
@@ -161,12 +156,10 @@ export function improvementsFor(
   const goal = goalsInForce(question);
   const limited = { ...size, budgetEvents: undefined };
   const offered: Improvement[] = [];
-  for (const change of promising) {
+  for (const { change, point } of promising) {
     if (offered.length === MOST_OFFERED) break;
-    const after = betterWith(change, question, before, USUAL_SAMPLE);
-    if (after === null) continue;
-    // The figures that are shown decide, because they include the client load.
-    const recommended = withShownFigures(after.point, withChange(cluster, change), limited);
+    // The figures that are shown decide: their sample is larger than the search's, and includes the client load.
+    const recommended = withShownFigures(point, withChange(cluster, change), limited);
     const isMet = (name: GoalName): boolean => meets(goal, name, recommended.outlook);
     const keepsGoals = GOAL_NAMES.every((name) => isMet(name) || !meets(goal, name, advised.outlook));
     const elects = recommended.outlook.p99DowntimeMs !== null;
