@@ -3,7 +3,6 @@ import { capitalised, duration, inSeries, rangeInWords } from '../basics/format'
 import { HARMLESS_LATENESS_MS, slowWriteMs, collidingRange } from '../cluster/contamination';
 import { splitModelOf, splitProbability } from '../cluster/splitProbability';
 import { medianOf } from '../delays/delayTail';
-import { typicalLink } from '../delays/places';
 import type { Experiment } from '../experiment/experiment';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { participants } from '../experiment/participants';

@@ -47,11 +47,11 @@ describe('a sample of crashes', () => {
   });
 });
 
-it('messages arrive by their time, and simultaneous ones in the order of sending', () => {
+it('messages arrive by their time, and simultaneous ones in the order of sending', async () => {
   const steps = fc.array(fc.option(fc.nat({ max: 60 }), { freq: 4 }), { maxLength: 400, size: 'max' });
   const property = fc.property(steps, (times) => {
     const queue = new MessageQueue();
-    const waiting = [];
+    const waiting: { term: number; atMs: number }[] = [];
     for (const [term, atMs] of [...times, ...times.map(() => null)].entries()) {
       if (atMs !== null) {
         queue.add(Object.assign(queue.blank('vote', null, null), { term, atMs }));
@@ -63,7 +63,7 @@ it('messages arrive by their time, and simultaneous ones in the order of sending
       if (message !== undefined) queue.take(message);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 describe('the model of a cluster', () => {

@@ -23,6 +23,21 @@ const WAN = ['5', '15', '40', 'normal:20:4', 'lognormal:10:0.5', 'exponential:8'
 const DISKS = ['1', '10', '30', 'lognormal:1:0.7', 'lognormal:4:0.6', 'lognormal:12:0.8', 'lognormal:25:1'];
 const UNEVEN_DISKS = ['2+0.1%:200', '1+1%:exponential:60', 'uniform:5:60', 'exponential:15'];
 
+type Value = string | number | boolean;
+
+/** The chances, and the flags that were drawn before. */
+interface Drawn extends Partial<
+  Record<
+    'places' | 'latency' | 'electionTimeout' | 'nodeTimeout' | 'timerQuantum' | 'persist' | 'load' | 'loss',
+    Value
+  >
+> {
+  readonly pick: <T extends Value[]>(...values: T) => T[number];
+  readonly maybe: (chance: number) => boolean;
+  readonly nodes: number;
+}
+type Draws = Record<string, (drawn: Drawn) => Value>;
+
 /** How each other flag is drawn, given the earlier ones. `true` turns a switch on, and `false` leaves a flag out. */
 export const DRAWS = {
   nodes: ({ pick }) => pick(3, 3, 3, 4, 5, 5, 7),
@@ -33,7 +48,7 @@ export const DRAWS = {
     return maybe(0.45) && new Set(sites).size > 1 && sites.join('+') + roundTrips;
   },
   latency: ({ pick, places }) => (places ? pick(...LAN) : pick(...LAN, ...WAN)),
-  jitter: ({ pick, maybe, latency }) => Number(latency) > 0 && maybe(0.4) && pick(0.1, 0.5) * latency,
+  jitter: ({ pick, maybe, latency }) => Number(latency) > 0 && maybe(0.4) && pick(0.1, 0.5) * Number(latency),
   loss: ({ pick }) => pick(false, false, false, '0.01%', '0.1%', '1%', '3%'),
   preVote: ({ maybe }) => maybe(0.7),
   checkQuorum: ({ maybe }) => maybe(0.7),
@@ -58,7 +73,7 @@ export const DRAWS = {
   leaseReads: ({ maybe }) => maybe(0.15),
   transport: ({ pick }) => pick(false, false, 'udp', 'tcp'),
   blockingWrites: ({ maybe }) => maybe(0.25),
-};
+} satisfies Draws;
 
 /** Returns the flags of a realistic cluster. */
 export function randomCluster(seed: number): string {
@@ -68,8 +83,8 @@ export function randomCluster(seed: number): string {
 /** Returns the flags of a cluster with loss, a slow disk or both, whose traits are unstated. */
 export function lossyOrSlowCluster(seed: number): string {
   const { nodes, latency, preVote, checkQuorum, electionTimeout, load, arrivals } = DRAWS;
-  const loss = ({ pick }) => pick(false, false, '0.1%', '1%', '3%');
-  const persist = ({ pick, maybe, loss: isLossy }) =>
+  const loss = ({ pick }: Drawn) => pick(false, false, '0.1%', '1%', '3%');
+  const persist = ({ pick, maybe, loss: isLossy }: Drawn) =>
     (!isLossy || maybe(0.5)) &&
     pick('lognormal:5:0.7', 'lognormal:12:0.8', 'lognormal:25:1', ...UNEVEN_DISKS);
   return drawnBy(
@@ -85,15 +100,15 @@ export function improvableCluster(seed: number): string {
     preVote: ({ maybe }) => maybe(0.35),
     checkQuorum: ({ maybe }) => maybe(0.25),
     blockingWrites: ({ maybe }) => maybe(0.35),
-  };
+  } satisfies Draws;
   return drawnBy({ nodes, places, latency, loss, persist, transport, down, ...switches }, seed);
 }
 
-function drawnBy(draws: Partial<typeof DRAWS>, seed: number): string {
+function drawnBy(draws: Draws, seed: number): string {
   const random = seededRandom(seed);
-  const pick = (...values) => values[Math.floor(random() * values.length)];
-  const maybe = (chance) => random() < chance;
-  const drawn = {};
+  const pick = (...values: Value[]) => values[Math.floor(random() * values.length)];
+  const maybe = (chance: number) => random() < chance;
+  const drawn: Record<string, Value> = {};
   for (const [flag, draw] of Object.entries(draws)) drawn[flag] = draw({ pick, maybe, ...drawn } as never);
   return Object.entries(drawn)
     .filter(([, value]) => value !== false)
