@@ -18,21 +18,12 @@ import { modelOf, sampleOf } from './clusterModel';
 import { stabilityRules } from './electionRules';
 import { coreCrashes, needsCore } from './failovers/coreCrashes';
 import { crashExperiment } from './failovers/crashExperiment';
-import { eventCostIn, USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
+import { USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
 
 /** This file is the only source of the predicted figures that are shown for a setting of the built-in nodes. */
 
 /** The Raft core's results, which cannot grow. A failure is kept too, because it costs as much. */
 const ofCore = new LruCache<SimulatedCrashes | LabError>(8);
-
-/** The events of the model, and the steps of the core, that take about two seconds. */
-const PATIENCE = { model: 10_000_000, core: 2_500_000 };
-
-/** Returns the budget of a command's own setting, for which its user waits longer than a window's does. */
-export function commandBudget(cluster: ClusterDescription): number {
-  const isOnCore = cluster.system === undefined && needsCore(cluster);
-  return isOnCore ? PATIENCE.core : PATIENCE.model * eventCostIn(cluster.nodes);
-}
 
 /**
  * Simulates leader crashes with the failover model, or on the Raft core where the two would differ.

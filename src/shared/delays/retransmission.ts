@@ -49,7 +49,7 @@ export function ofLoneMessage({ timeoutMs }: Retransmission): Retransmission {
 
 /** Returns the delay that this many losses in a row add to a message, ms. */
 export function resentAfterMs({ firstMs, timeoutMs }: Retransmission, losses: number): number {
-  return losses === 0 ? 0 : firstMs + timeoutMs * (2 ** (losses - 1) - 1);
+  return losses === 0 ? 0 : firstMs + timeoutMs * ((1 << (losses - 1)) - 1);
 }
 
 /**

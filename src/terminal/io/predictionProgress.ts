@@ -17,7 +17,7 @@ export function predictionProgress(): <T>(part: () => T) => T {
       : seen.events >= 1e6 * seen.millions + EVENTS.perLine;
     if (!isDue) return;
     seen.millions = millions;
-    const words = `Simulating crashes: ${count(millions)} million messages and timeouts so far`;
+    const words = `Simulating crashes: ${count(millions)} million steps so far`;
     stderr.write(stderr.isTTY ? CLEAR_LINE + words : `${words}\n`);
   };
   return (part) => {

@@ -28,6 +28,7 @@ import { verificationOf } from './verify';
 import { ascending } from '../../shared/basics/quantile';
 import { modelOf, type ClusterModel } from '../../lab/predict/clusterModel';
 import type { Crashes } from '../../lab/predict/failovers/crashes';
+import { patientBudget } from '../../lab/predict/failovers/sampleSize';
 import type { FailureCases } from '../../lab/predict/spurious/failureCases';
 
 /** Simulated crashes per setting, so that the p99 rests on 40 samples, or on 200 if a goal depends on the simulation. */
@@ -233,7 +234,8 @@ export class SystemJudge {
     const { leader, down, screens = false, seed = FIXED_SEED, crashes = this.#crashes } = run;
     const { clientLoadPerSecond } = asSimulated(this.cluster);
     const sample = this.#model.sample(rules, seed, { clientLoadPerSecond, leader, ...(down && { down }) });
-    const size = { elections: crashes, seed, budgetEvents: Infinity, mostCapped: MOST_CAPPED };
+    const budgetEvents = patientBudget(this.cluster, rules);
+    const size = { elections: crashes, seed, budgetEvents, mostCapped: MOST_CAPPED };
     return screens ? sample.screen(size, this.goal).crashes : sample.take(size);
   }
 

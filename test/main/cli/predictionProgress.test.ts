@@ -25,15 +25,15 @@ it.each([true, false])('a usual prediction shows no progress (terminal: %s)', (i
 
 it('a slow prediction updates one line in a terminal, and erases it', () => {
   expect(writtenBy(true, 3, 2)).toEqual([
-    '\r\x1b[2KSimulating crashes: 4 million messages and timeouts so far',
-    '\r\x1b[2KSimulating crashes: 5 million messages and timeouts so far',
+    '\r\x1b[2KSimulating crashes: 4 million steps so far',
+    '\r\x1b[2KSimulating crashes: 5 million steps so far',
     '\r\x1b[2K',
   ]);
 });
 
 it('a slow prediction writes a few plain lines to a pipe', () => {
   expect(writtenBy(false, 8, 12)).toEqual([
-    'Simulating crashes: 9 million messages and timeouts so far\n',
-    'Simulating crashes: 18 million messages and timeouts so far\n',
+    'Simulating crashes: 9 million steps so far\n',
+    'Simulating crashes: 18 million steps so far\n',
   ]);
 });

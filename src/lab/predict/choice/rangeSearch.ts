@@ -1,4 +1,5 @@
 import { roundBetween } from '../../../shared/basics/roundNumbers';
+import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { splitFormula } from '../../../shared/cluster/splitProbability';
 import {
   GOAL_NAMES,
@@ -13,7 +14,7 @@ import {
 import { ACCEPTED_RISKS, isWithin, type AcceptedRisk } from '../../../shared/predict/failureCase';
 import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
 import type { ClusterModel } from '../clusterModel';
-import { explorerOf, ROUGH, type SampleSize } from '../failovers/sampleSize';
+import { explorerOf, FEWEST_ELECTIONS, ROUGH, type SampleSize } from '../failovers/sampleSize';
 import { survivesPauseMs } from '../spurious/stallModel';
 import { fragileWidthMs } from './fragility';
 import { MARGIN, type StabilityRule } from './stabilityRule';
@@ -97,7 +98,7 @@ function firstStable(
   acceptedRisk: AcceptedRisk,
 ): Choice | null {
   let stage = ROUGH;
-  for (let at = timings.findIndex((timing) => rule.mayHold(timing, acceptedRisk)); at >= 0;) {
+  for (let at = firstToExplore(rule, timings, acceptedRisk); at >= 0;) {
     const timing = timings[at];
     const choice = timing === undefined ? null : choose(rule, timing, stage);
     if (choice === null) return null;
@@ -108,6 +109,22 @@ function firstStable(
     if (at === from) stage = size;
   }
   return null;
+}
+
+/** Where hardly a crash ends, exploring takes longer than calculating which timings hold at no width. */
+function firstToExplore(
+  rule: StabilityRule,
+  timings: readonly MinAndHeartbeat[],
+  acceptedRisk: AcceptedRisk,
+): number {
+  const at = timings.findIndex((timing) => rule.mayHold(timing, acceptedRisk));
+  const first = timings[at];
+  if (
+    first === undefined ||
+    rule.model.crashesAt(withWidth(first, first.minMs), ROUGH).crashes > FEWEST_ELECTIONS
+  )
+    return at;
+  return timings.findIndex((timing) => rule.holds({ ...timing, maxMs: MAX_TIMEOUT_MS }, acceptedRisk));
 }
 
 /**

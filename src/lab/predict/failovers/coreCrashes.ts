@@ -11,7 +11,7 @@ import { hasCoreOnlySetting } from '../../../shared/predict/unpredicted';
 import { TrialChains } from '../../simulation/simulateTrials';
 import { SummaryBuilder } from '../../trial/summary';
 import { afterWork } from '../cancellation';
-import { isFutile, isTooCostly, stopRule, type SampleSize } from './sampleSize';
+import { isFutile, isTooCostly, slownessOf, stopRule, type SampleSize } from './sampleSize';
 
 /**
  * Limits of the failover model under client load, in commands per follower: lost and not yet resent, and overtaken by a
@@ -46,7 +46,7 @@ export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = 
   const downtimesMs: number[] = [];
   let [crashes, toldSteps] = [0, 0];
   chains.limitWaste((wastedSteps) => {
-    afterWork(chains.steps - toldSteps);
+    afterWork(slownessOf(null) * (chains.steps - toldSteps));
     toldSteps = chains.steps;
     if (givesUp && isTooCostly(chains.steps, crashes)) throw new LabError('unsupported', TOO_COSTLY);
     return givesUp && isFutile(wastedSteps, crashes);
@@ -55,7 +55,6 @@ export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = 
     builder.add(trial);
     crashes += 1;
     if (trial.downtimeMs !== null) downtimesMs.push(trial.downtimeMs);
-    // A step of the Raft core costs about as much as an event of the failover model.
     if (isDone({ crashes, capped: crashes - downtimesMs.length, events: chains.steps })) break;
   }
   return { summary: builder.summary(null), downtimesMs: downtimesMs.sort((a, b) => a - b) };

@@ -5,7 +5,7 @@ import { afterWork } from '../cancellation';
 import { Crashes, type CrashLog } from './crashes';
 import { Failovers } from './failover';
 import type { FailoverEnvironment } from './failoverEnvironment';
-import { eventCostIn, stopRule, type Progress, type SampleSize } from './sampleSize';
+import { eventCostIn, slownessOf, stopRule, type Progress, type SampleSize } from './sampleSize';
 
 /** Events between two looks at a cancellation: a few milliseconds. */
 const EVENTS_PER_LOOK = 20_000;
@@ -28,6 +28,7 @@ export interface Limits {
 export class CrashSample {
   readonly #failovers: Failovers;
   readonly #eventCost: number;
+  readonly #slowness: number;
   readonly #log: CrashLog;
   readonly #events: number[] = [];
   /** The results by their number of crashes, and by the sizes that were asked for. */
@@ -37,6 +38,7 @@ export class CrashSample {
     const { nodes } = environment;
     this.#failovers = new Failovers(rules, environment, seed);
     this.#eventCost = eventCostIn(nodes);
+    this.#slowness = slownessOf(rules, environment.loss);
     this.#log = { nodes, downtimesMs: [], oldLeaders: [], newLeaders: [], lostTerms: [] };
   }
 
@@ -77,7 +79,7 @@ export class CrashSample {
         progress.split += Number(log.lostTerms[lost++]?.outcomes.includes('split'));
       const isLast = isDone(progress, at, log);
       if (unseenEvents > (isLast ? 0 : EVENTS_PER_LOOK)) {
-        afterWork(unseenEvents);
+        afterWork(this.#slowness * unseenEvents);
         unseenEvents = 0;
       }
       if (isLast) return cached(this.#results, progress.crashes, () => new Crashes(log, progress));

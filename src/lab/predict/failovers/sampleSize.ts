@@ -1,4 +1,5 @@
 import { PREDICTED_ELECTIONS } from '../../../shared/predict/prediction';
+import type { ElectionRules } from '../../../shared/systems/elections';
 
 /** How many leader crashes a prediction simulates. */
 export interface SampleSize {
@@ -43,7 +44,7 @@ const partOfUsual = (share: number): SampleSize => ({
   elections: share * USUAL_SAMPLE.elections,
   budgetEvents: share * MOST_EVENTS,
   // The p99 is then clearly beyond the time cap.
-  mostCapped: { count: 10, share: 1 / 20 },
+  mostCapped: { count: 5, share: 1 / 20 },
 });
 
 /** The samples on which a search explores. Each is used only for what the previous one has not ruled out. */
@@ -60,6 +61,26 @@ export function stagesUpTo(size: SampleSize): SampleSize[] {
 
 /** Returns the work that an event counts as. It is more in a large cluster, which needs fewer crashes for its p99. */
 export const eventCostIn = (nodes: number): number => Math.max(1, nodes / 10);
+
+/** The usual events of the model that take about two seconds. */
+const PATIENCE = 10_000_000;
+
+/**
+ * Returns how many usual events of the model take as long as one under these rules.
+ *
+ * @param rules null for a step of the Raft core
+ */
+export function slownessOf(rules: ElectionRules | null, loss = 0): number {
+  return rules === null || (rules.retransmits && loss > 0) ? 4 : 1;
+}
+
+/** Returns the budget of a setting whose figures the user has asked for, and so waits for. */
+export function patientBudget(
+  { nodes, loss }: Record<'nodes' | 'loss', number>,
+  rules: ElectionRules | null,
+): number {
+  return (PATIENCE * (rules === null ? 1 : eventCostIn(nodes))) / slownessOf(rules, loss);
+}
 
 /** Events that a simulation may spend on leaders that do not last until their crash: at first, and for each that does. */
 const MOST_WASTED = { atFirst: 150_000, perCrash: 10_000 };

@@ -1,7 +1,7 @@
 import { requireEnoughNodes } from '../../../lab/trial/requireQuorum';
 import { computePrediction } from '../../../lab/predict/computePrediction';
 import { predictSetting } from '../../../lab/predict/predictSystem';
-import { coreCrashes } from '../../../lab/predict/failovers/coreCrashes';
+import { coreCrashes, needsCore } from '../../../lab/predict/failovers/coreCrashes';
 import { crashExperiment } from '../../../lab/predict/failovers/crashExperiment';
 import { improvementsFor } from '../../../lab/predict/choice/improvements';
 import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
@@ -50,7 +50,8 @@ import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { instabilityWarnings, withheldIn } from '../printed/timeoutWarnings';
 import { systemCluster } from './predictedSystem';
 import { note, print } from '../../../terminal/io/output';
-import { commandBudget } from '../../../lab/predict/shownFigures';
+import { electionRules } from '../../../lab/predict/electionRules';
+import { patientBudget } from '../../../lab/predict/failovers/sampleSize';
 import { predictionProgress } from '../../../terminal/io/predictionProgress';
 
 const MOST_ELECTIONS = 100_000;
@@ -131,8 +132,9 @@ export const predict = command({
         ? computePrediction(asked, null, budgetEvents)
         : predictSetting({ system: id, setting: modelled.setting }, asked, null, budgetEvents);
     const withProgress = predictionProgress();
+    const simulatedRules = rules ?? (needsCore(cluster) ? null : electionRules(cluster));
     // A stated number of trials is never cut short.
-    const budgetEvents = texts.has('trials') ? Infinity : commandBudget(cluster);
+    const budgetEvents = texts.has('trials') ? Infinity : patientBudget(cluster, simulatedRules);
     const prediction = withProgress(() => predictionOf(question, budgetEvents));
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
     const recommendation = isRecommended
