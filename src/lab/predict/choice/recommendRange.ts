@@ -28,7 +28,7 @@ import { jitterCaveat } from '../rateCaveats';
 import { causesOfElections } from '../removedInputs';
 import { badDayOf, withShownFigures } from '../shownFigures';
 import { modelOf, type ClusterModel } from '../clusterModel';
-import { explorerOf, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { explorerOf, MEDIUM, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
 import { fragileWidthMs, isFragile } from './fragility';
 import { bestChoice, pointAt, type Choice } from './rangeSearch';
 import { StabilityRule, usualVoteMs } from './stabilityRule';
@@ -179,12 +179,15 @@ function withoutTraits(question: RangeQuestion, advised: Timeouts): WithoutTrait
   return { ...enough, traits: alone.length > 0 ? alone : unstated };
 }
 
-/** Repeats the choice with the usual jitter, if the current range then splits clearly more votes; otherwise null. */
+/**
+ * Repeats the choice with the usual jitter, if the current range then splits clearly more votes; otherwise null. Like an
+ * offer, it takes the medium sample.
+ */
 function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): JitteredChoice | null {
   const { cluster } = question;
   const { withJitter: rate } = jitterCaveat(cluster);
   if (rate === undefined || !splitsClearlyLess(rate.splitVotes, current.outlook.splitVotes)) return null;
-  const chosen = chooseRange({ ...question, cluster: withUsualJitter(cluster) });
+  const chosen = chooseRange({ ...question, cluster: withUsualJitter(cluster) }, MEDIUM);
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
