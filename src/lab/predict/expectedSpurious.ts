@@ -14,7 +14,7 @@ import { unequalParts } from '../../shared/predict/unpredicted';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { awaitsFollowersWrites, type ElectionRules } from '../../shared/systems/elections';
 import { stabilityRules } from './electionRules';
-import { measuredElectionsPerDay, survivesPauseMs } from './spurious/stallModel';
+import { measuredStallsPerDay, survivesPauseMs } from './spurious/stallModel';
 import { heartbeatDelay, type RunningCluster } from './machineModel';
 import { modelOf } from './clusterModel';
 
@@ -84,12 +84,6 @@ export function expectedSpurious(
     ],
     ...(stalls !== undefined && { stallsObservedMs: stalls.observedMs }),
   };
-}
-
-/** Returns the spurious elections per day that the measured stalls cause among built-in nodes. */
-export function measuredStallsPerDay(cluster: ClusterDescription, stalls: MeasuredStalls): number {
-  const followers = cluster.nodes - 1;
-  return followers === 0 ? 0 : measuredElectionsPerDay(stabilityRules(cluster), followers, stalls);
 }
 
 function stallsInWords({ observedMs, lateHeartbeats }: MeasuredStalls): string {

@@ -8,7 +8,7 @@ import { gridSize } from '../../shared/sweep/grid';
 import { rangeAxis } from '../../shared/sweep/preferredCells';
 import type { Sweep } from '../../shared/sweep/sweep';
 import type { SweepCell } from '../../shared/sweep/sweepData';
-import { measuredStallsPerDay } from '../predict/expectedSpurious';
+import { measuredStallsPerDay } from '../predict/spurious/stallModel';
 import type { CellPrediction } from '../predict/forecast';
 import { calculate } from '../predict/predict';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { StallLog } from '../../../src/lab/cluster/stallLog';
-import { measuredStallsPerDay } from '../../../src/lab/predict/expectedSpurious';
+import { measuredStallsPerDay } from '../../../src/lab/predict/spurious/stallModel';
 import { describeCluster } from '../../../src/shared/predict/description';
 import { seededRandom } from '../../../src/node/random';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';

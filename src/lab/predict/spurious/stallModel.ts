@@ -5,6 +5,8 @@ import type { MeasuredStalls } from '../../../shared/delays/measuredStalls';
 import type { Stalls } from '../../../shared/cluster/machineSettings';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
 import { waitQuantile, withAppends, type ElectionRules } from '../../../shared/systems/elections';
+import type { ClusterDescription } from '../../../shared/predict/description';
+import { stabilityRules } from '../electionRules';
 import { meanOfFalling } from './quadrature';
 
 /** Assumed daily rate of new terms from restarts and leadership transfers. A lower rate predicts fewer elections. */
@@ -50,6 +52,12 @@ export function electionsPerDay(
     1 / (1 + sum(sources.map((stalls) => rateAt(stalls, u))) / otherTermsPerDay);
   const meanLength = meanOfFalling((u) => termLength(1 - u));
   return sources.map((stalls) => meanOfFalling((u) => rateAt(stalls, u) * termLength(u)) / meanLength);
+}
+
+/** Returns the spurious elections per day that the measured stalls cause among built-in nodes. */
+export function measuredStallsPerDay(cluster: ClusterDescription, stalls: MeasuredStalls): number {
+  const followers = cluster.nodes - 1;
+  return followers === 0 ? 0 : measuredElectionsPerDay(stabilityRules(cluster), followers, stalls);
 }
 
 /**
