@@ -16,11 +16,13 @@ import { SpuriousRates, type SpuriousEnvironment } from './spurious/spuriousMode
 
 /** An answer takes a few variations of its cluster, such as a bad day, and a window goes back and forth between some. */
 const models = new LruCache<ClusterModel>(32);
+/** About 150 MB. A search for a downtime goal takes up to half of this, and would start over if it did not fit. */
+const MOST_CRASHES = 3_000_000;
 /**
  * The samples of all models, because clusters that differ only in their stalls or options have the same crashes under
- * the same rules. A full sample takes about a megabyte, and most are much smaller.
+ * the same rules. Even a short sample takes as much memory as a thousand crashes.
  */
-const samples = new LruCache<CrashSample>(256);
+const samples = new LruCache<CrashSample>(MOST_CRASHES, (sample) => Math.max(1000, sample.crashes));
 
 /**
  * Returns the model of a cluster, which is the same for all of its timeouts and loads, and whether a trait is unstated

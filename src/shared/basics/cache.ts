@@ -17,11 +17,15 @@ export function cached<Key, Value>(
   return value;
 }
 
-/** Holds at most `capacity` values, and drops the least recently used one first. */
+/** Holds at most `capacity` values, or values of that weight, and drops the least recently used one first. */
 export class LruCache<Value> implements Store<string, Value> {
   readonly #values = new Map<string, Value>();
 
-  constructor(private readonly capacity: number) {}
+  /** @param weightOf is asked whenever a value is added, so a value may grow */
+  constructor(
+    private readonly capacity: number,
+    private readonly weightOf?: (value: Value) => number,
+  ) {}
 
   get(key: string): Value | undefined {
     const value = this.#values.get(key);
@@ -30,11 +34,17 @@ export class LruCache<Value> implements Store<string, Value> {
   }
 
   set(key: string, value: Value): void {
-    this.#values.delete(key);
-    this.#values.set(key, value);
-    if (this.#values.size <= this.capacity) return;
-    const [oldest = key] = this.#values.keys();
-    this.#values.delete(oldest);
+    const values = this.#values;
+    const isKnown = values.delete(key);
+    values.set(key, value);
+    if (isKnown) return;
+    const { weightOf } = this;
+    let weight = weightOf ? values.values().reduce((sum, held) => sum + weightOf(held), 0) : values.size;
+    for (const [oldest, held] of values) {
+      if (weight <= this.capacity) return;
+      weight -= weightOf?.(held) ?? 1;
+      values.delete(oldest);
+    }
   }
 }
 

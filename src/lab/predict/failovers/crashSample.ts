@@ -42,6 +42,10 @@ export class CrashSample {
     this.#log = { nodes, downtimesMs: [], oldLeaders: [], newLeaders: [], lostTerms: [] };
   }
 
+  get crashes(): number {
+    return this.#events.length;
+  }
+
   take(size: SampleSize): Crashes {
     return cached(this.#results, keyOf(size), () => this.until(stopRule(size)));
   }
