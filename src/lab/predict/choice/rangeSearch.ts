@@ -22,6 +22,10 @@ import { splitShare, Widths, withWidth } from './widths';
 
 /** A limit on split votes costs too much if it multiplies the p99 downtime by more than this. */
 const TOO_COSTLY = 2;
+/** The share of a rough sample's p99 that the true one surely has, also with another heartbeat. */
+const ROUGH_MARGIN = 0.85;
+/** If no minimum meets the goals, this many of the nearest get a larger sample, because the rough one is too noisy. */
+const NEAREST_FINALISTS = 2;
 
 /** The best range for one minimum timeout and heartbeat interval. Its figures are only as precise as its goals need. */
 export interface Choice {
@@ -106,7 +110,7 @@ function firstStable(
     const from = at;
     at = timings.findIndex((other, i) => i >= from && rule.holds(withWidth(other, widthMs), acceptedRisk));
     if (at === from && stage === size) return choice;
-    if (at === from) stage = size;
+    if (at === from) stage = stage === ROUGH ? explorerOf(size) : size;
   }
   return null;
 }
@@ -140,24 +144,34 @@ function lowered(rule: StabilityRule, usual: Choice, size: SampleSize): Choice {
   const minimums = roundBetween(rule.shortestMinMs, usual.point.minMs)
     .filter((minMs) => minMs < usual.point.minMs)
     .reverse();
-  // No failover ends before the first follower has timed out.
-  const isInReach = (minMs: number): boolean =>
-    rule.timingsAt(minMs).some(({ heartbeatMs }) => minMs - heartbeatMs < goal.p99DowntimeMs);
-  for (const minMs of minimums.filter(isInReach)) {
+  // Shorter timeouts shorten the downtime at most in proportion, because the delays stay.
+  const leastShortfall = (minMs: number, { point }: Choice): number =>
+    Math.log((ROUGH_MARGIN * (point.outlook.p99DowntimeMs ?? 0) * minMs) / point.minMs / goal.p99DowntimeMs);
+  const nearestFirst = (choices: readonly (Choice | null)[]): Choice[] =>
+    choices
+      .flatMap((choice) => (choice && isWithin('bad-day', rule.instabilitiesOf(choice.point)) ? choice : []))
+      .filter((choice) => shortfall(choice) < shortfall(usual))
+      .sort((a, b) => shortfall(a) - shortfall(b));
+  const missed: Choice[] = [];
+  for (const minMs of minimums) {
+    if (leastShortfall(minMs, missed.at(-1) ?? usual) > 0) continue;
     const rough = at(minMs, ROUGH);
     if (rough === null) break;
     const mayFit = rough.mayBeFast && shortfall(rough) < Math.log(2);
     const choice = mayFit ? at(minMs, size) : null;
     if (choice?.point.feasible === true) return choice;
+    missed.push(rough);
   }
-  let nearest = usual;
-  for (const minMs of minimums) {
+  const toBeat = shortfall(nearestFirst(missed)[0] ?? usual);
+  const isUntried = (minMs: number): boolean => missed.every(({ point }) => point.minMs !== minMs);
+  for (const minMs of minimums.filter((ms) => isUntried(ms) && leastShortfall(ms, usual) < toBeat)) {
     const rough = at(minMs, ROUGH);
     if (rough === null) break;
-    if (isWithin('bad-day', rule.instabilitiesOf(rough.point)) && shortfall(rough) < shortfall(nearest))
-      nearest = rough;
+    missed.push(rough);
   }
-  return (nearest === usual ? null : at(nearest.point.minMs, size)) ?? usual;
+  const finalists = nearestFirst(missed).slice(0, NEAREST_FINALISTS);
+  const [nearest] = nearestFirst(finalists.map(({ point }) => at(point.minMs, explorerOf(size))));
+  return (nearest && at(nearest.point.minMs, size)) ?? usual;
 }
 
 function choose(rule: StabilityRule, timing: MinAndHeartbeat, size: SampleSize): Choice | null {
@@ -168,16 +182,20 @@ function choose(rule: StabilityRule, timing: MinAndHeartbeat, size: SampleSize):
     pointAt(rule, withWidth(timing, widthMs), stage);
   // Narrowing a range can prolong its very slowest failovers, so only a range that is narrow already may stay so.
   const mayBeNarrow = isNarrow(current.minMs, current.maxMs - current.minMs);
-  const contenders = widths.contenders(
-    size,
-    mayBeNarrow ? fragileWidthMs(timing, model.cluster) : timing.minMs,
-  );
-  const best = preferredRange(contenders);
+  const fromMs = mayBeNarrow ? fragileWidthMs(timing, model.cluster) : timing.minMs;
+  const limitMs = goal.p99DowntimeMs;
+  const explored = preferredRange(widths.contenders(exploring, fromMs));
+  // At a lowered minimum, a preferred range that clearly misses the goal is neither chosen nor shown.
+  const isSettled =
+    size === exploring ||
+    (timing.minMs < current.minMs &&
+      explored !== undefined &&
+      widths.isRuledOut(explored.widthMs, limitMs, exploring));
+  const best = isSettled ? explored : preferredRange(widths.contenders(size, fromMs));
   if (best === undefined) return null;
   const preferred = point(best.widthMs, exploring);
   const neededMs = widthForSplitLimit(rule, widths, best.widthMs, size);
   const choice = { preferred, mayBeFast: true, forSplitLimit: null };
-  const limitMs = goal.p99DowntimeMs;
   if (limitMs === Infinity) {
     if (goal.splitVotes === Infinity) return { ...choice, point: preferred };
     const needed = point(neededMs, size);
