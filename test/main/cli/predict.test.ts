@@ -162,8 +162,8 @@ describe('predict', () => {
 
   it('prints theory with its assumptions if no elections are requested', async () => {
     const out = await asText('--latency 15 --trials 0');
-    expect(out).toMatch(/Split votes per term +5\.2%\n/);
-    expect(out).toMatch(/Downtime, ms +mean 213\.3 · at least 135\.0\n/);
+    expect(out).toMatch(/Split votes per term +5\.9%\n/);
+    expect(out).toMatch(/Downtime, ms +mean 214\.7 · at least 135\.0\n/);
     expect(out).toMatch(/Assumes +equal logs\n +the same latency for every message\n +no loss\n/);
   });
 

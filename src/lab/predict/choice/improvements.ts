@@ -83,11 +83,11 @@ interface Advised {
 }
 
 /** Returns the setting for a changed cluster if that is stable and may be clearly better, or else null. */
-function betterWith(change: Change, question: RangeQuestion, before: Advised): Advised | null {
+function betterWith(change: Change, question: RangeQuestion, before: Advised, size = MEDIUM): Advised | null {
   const cluster = withChange(question.cluster, change);
   const model = modelOf(cluster);
   if (isHopeless(model, question, before)) return null;
-  const { choice, recommended: point, instabilities } = chooseRange({ ...question, cluster }, MEDIUM);
+  const { choice, recommended: point, instabilities } = chooseRange({ ...question, cluster }, size);
   const goal = goalsInForce(question);
   const isStable =
     choice !== null &&
@@ -95,7 +95,7 @@ function betterWith(change: Change, question: RangeQuestion, before: Advised): A
     point.minMs >= usualVoteMs(cluster) &&
     meets(goal, 'spuriousPerDay', point.outlook);
   if (!isStable) return null;
-  const estimate = model.crashesAt(point, MEDIUM);
+  const estimate = model.crashesAt(point, size);
   const [from, to] = [compared(before.estimate), compared(estimate)];
   const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
   const isBetter =
@@ -155,16 +155,24 @@ export function improvementsFor(
   const promising = changesToTry(cluster).flatMap((changes) => ranked(changes, question, before));
   const goal = goalsInForce(question);
   const limited = { ...size, budgetEvents: undefined };
-  const offered: Improvement[] = [];
-  for (const { change, point } of promising) {
-    if (offered.length === MOST_OFFERED) break;
-    // The figures that are shown decide: their sample is larger than the search's, and includes the client load.
-    const recommended = withShownFigures(point, withChange(cluster, change), limited);
+  // The figures that are shown decide: their sample is larger than the search's, and includes the client load.
+  const offerOf = (change: Change, after: Advised | null): Improvement | null => {
+    if (after === null) return null;
+    const recommended = withShownFigures(after.point, withChange(cluster, change), limited);
     const isMet = (name: GoalName): boolean => meets(goal, name, recommended.outlook);
     const keepsGoals = GOAL_NAMES.every((name) => isMet(name) || !meets(goal, name, advised.outlook));
     const elects = recommended.outlook.p99DowntimeMs !== null;
-    if (elects && keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended)))
-      offered.push({ change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } });
+    return elects && keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended))
+      ? { change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } }
+      : null;
+  };
+  const offered: Improvement[] = [];
+  for (const { change, ...after } of promising) {
+    if (offered.length === MOST_OFFERED) break;
+    // A change that narrowly fails may have only the wrong range.
+    const offer =
+      offerOf(change, after) ?? offerOf(change, betterWith(change, question, before, USUAL_SAMPLE));
+    if (offer !== null) offered.push(offer);
   }
   return offered;
 }

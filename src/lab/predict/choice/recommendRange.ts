@@ -84,7 +84,7 @@ export function chooseRange(question: RangeQuestion, size = USUAL_SAMPLE): Chose
     cured.length === 0 &&
     !rule.isSteadier(point, current) &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
-  const keeps = isAllowed && !isWorthChanging(resultOf(current, model, size), resultOf(point, model, size));
+  const keeps = isAllowed && !isClearlyBetter(point, current, model, size);
   if (keeps) return { current, recommended: current, choice, lacksHeadroom, instabilities: ifKept };
   const instabilities = { cured, left, deciding: rule.decidingInstability(point) };
   const feasible = current.feasible && cured.length === 0;
@@ -191,10 +191,19 @@ function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): Jitter
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
-function resultOf(timeouts: Timeouts, model: ClusterModel, size: SampleSize): ComparedRange {
-  if (timeouts.heartbeatMs > timeouts.minMs) return { p99Ms: Infinity, splitVotes: 1 };
-  const crashes = model.crashesAt(timeouts, size);
-  return { p99Ms: crashes.p99Ms(), tailMs: crashes.tailMs, splitVotes: splitShare(model, timeouts, size) };
+/** A range that splits clearly fewer votes is not rejected for a p99 that only chance may have made too long. */
+function isClearlyBetter(point: Timeouts, current: Timeouts, model: ClusterModel, size: SampleSize): boolean {
+  const resultOf = (timeouts: Timeouts, errors = 0): ComparedRange => {
+    if (timeouts.heartbeatMs > timeouts.minMs) return { p99Ms: Infinity, splitVotes: 1 };
+    const crashes = model.crashesAt(timeouts, size);
+    return {
+      p99Ms: crashes.p99Ms(errors),
+      tailMs: crashes.tailMs,
+      splitVotes: splitShare(model, timeouts, size),
+    };
+  };
+  const [from, to] = [resultOf(current), resultOf(point)];
+  return isWorthChanging(from, splitsClearlyLess(from.splitVotes, to.splitVotes) ? resultOf(point, -1) : to);
 }
 
 function noRange(reason: string): Pick<RangeAdvice, 'trade' | 'tradeParts'> {
