@@ -164,12 +164,12 @@ it('earlier trials count towards a target', async () => {
 it('a target that adds seconds of downtime shows that cost, and is not the main action', async () => {
   const { button, pass, lab } = await withTarget(0.01, { nodes: 3 });
   expect(card()).toMatch(
-    /Recommended: 150–450 ms.*below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\./,
+    /Recommended: 150–450 ms.*below 1% split votes takes 150–8000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\./,
   );
   expect(button('Compare with 150–450 ms').className).toContain('primary');
-  await click(button('Use 150–7000 ms for the target'));
+  await click(button('Use 150–8000 ms for the target'));
   await pass(100);
-  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(7000);
+  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(8000);
 });
 
 it('a recommendation that changes the heartbeat says why, and the key compares both', async () => {

@@ -143,9 +143,9 @@ it('one more node comes with its range, and one Undo reverts both', async () => 
 
 it('while another range is recommended, the verdict keeps its reason and a row has the change', async () => {
   const open = await live({ nodes: 4 });
-  expect(verdict()).toMatch(/^Recommended: 150–600 ms A third of the split votes/);
+  expect(verdict()).toMatch(/^Recommended: 150–500 ms Half the split votes/);
   expect(open.button('150–500 ms, 5 nodes').getAttribute('aria-description')).toMatch(
-    /^Use 5 nodes at 150–500 ms to cut split votes from 10\.\d% to 1\.\d%.*, for one more server\.$/,
+    /^Use 5 nodes to cut split votes from 10\.\d% to 1\.\d%.*, for one more server\.$/,
   );
 });
 
