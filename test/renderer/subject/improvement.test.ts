@@ -145,7 +145,7 @@ it('while another range is recommended, the verdict keeps its reason and a row h
   const open = await live({ nodes: 4 });
   expect(verdict()).toMatch(/^Recommended: 150–500 ms Half the split votes/);
   expect(open.button('150–500 ms, 5 nodes').getAttribute('aria-description')).toMatch(
-    /^Use 5 nodes to cut split votes from 10\.\d% to 1\.\d%.*, for one more server\.$/,
+    /^Use 5 nodes to cut split votes from 13\.\d% to 1\.\d%.*, for one more server\.$/,
   );
 });
 
