@@ -2,17 +2,17 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { watched } from '../../../src/lab/predict/cancellation';
 import { improvementsFor } from '../../../src/lab/predict/choice/improvements';
-import { adviseRange, ruleFor } from '../../../src/lab/predict/choice/recommendRange';
+import { adviseRange, chooseRange, ruleFor } from '../../../src/lab/predict/choice/recommendRange';
 import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { modelOf, sampleOf } from '../../../src/lab/predict/clusterModel';
 import { electionRules } from '../../../src/lab/predict/electionRules';
 import { CrashSample } from '../../../src/lab/predict/failovers/crashSample';
 import { failoverEnvironment } from '../../../src/lab/predict/failovers/failoverEnvironment';
 import { MessageQueue } from '../../../src/lab/predict/failovers/messageQueue';
-import { MEDIUM, ROUGH } from '../../../src/lab/predict/failovers/sampleSize';
+import { MEDIUM, patientBudget, ROUGH } from '../../../src/lab/predict/failovers/sampleSize';
 import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { splitFormula } from '../../../src/shared/cluster/splitProbability';
-import { withTimeouts } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL, withTimeouts } from '../../../src/shared/predict/advice';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';
 import { experimentIn } from '../../main/cli/raftLab';
@@ -89,6 +89,25 @@ describe('the model of a cluster', () => {
     expect(eventsOf(() => shownFigures(withTimeouts(five, offer.recommended)))).toBe(0);
     expect(adviseRange({ ...question, cluster: five }).recommended).toEqual(offer.recommended);
   });
+
+  it('keeps the hundreds of samples that a downtime goal takes', () => {
+    const cluster = clusterOf('--nodes 3 --latency 0.5 --persist 1 --election-timeout 1000-2000');
+    const question = {
+      ...clusterQuestion(cluster, null),
+      goal: { ...DEFAULT_GOAL, p99DowntimeMs: 100 },
+      statedGoals: ['p99DowntimeMs'] as const,
+    };
+    expect(eventsOf(() => chooseRange(question))).toBeGreaterThan(0);
+    expect(eventsOf(() => chooseRange(question))).toBe(0);
+  });
+});
+
+it('crashes that are slow to simulate end a sample sooner, and show more progress', () => {
+  const [udp, tcp] = ['udp', 'tcp'].map((transport) => clusterOf(`--loss 5% --transport ${transport}`));
+  const [quick, slow] = [udp, tcp].map((cluster) => patientBudget(cluster, electionRules(cluster)));
+  const [few, many] = [udp, tcp].map((cluster) => eventsOf(() => newSample(cluster).take(ROUGH)));
+  expect(slow).toBeLessThan(quick / 2);
+  expect(many).toBeGreaterThan(2 * few);
 });
 
 it.each([
