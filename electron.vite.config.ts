@@ -16,11 +16,11 @@ const NODE_FILES = [
 ] as const;
 
 /**
- * What `help` imports, and the other modules that most commands import. Otherwise every combination of commands gets a
+ * What `help` and completion import, and what most commands do. Otherwise every combination of commands gets a
  * file of its own, and `predict` loads 130 of them. Each group takes its imports along, so that the files form no cycle.
  */
 const SHARED_CHUNKS = [
-  { name: 'help', test: /[\\/]main[\\/]cli[\\/]main\.ts$/ },
+  { name: 'help', test: /[\\/]main[\\/]cli[\\/](main|completion)\.ts$/ },
   { name: 'common', test: /[\\/](shared|lab|node|node_modules|terminal[\\/]flags)[\\/]/, minShareCount: 13 },
 ];
 
