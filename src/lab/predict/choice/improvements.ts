@@ -66,13 +66,6 @@ function changesToTry(cluster: ClusterDescription): Change[][] {
   );
 }
 
-/** @param errors standard errors by which to take the figures worse than they are, or better if negative */
-function compared(found: Crashes, errors = 0): ComparedRange {
-  const share = found.split / found.crashes;
-  const error = Math.sqrt((share * (1 - share)) / found.crashes);
-  return { p99Ms: found.p99Ms(errors), tailMs: found.tailMs, splitVotes: share + errors * error };
-}
-
 function comparedAsShown({ outlook: { p99DowntimeMs, splitVotes } }: AdvicePoint): ComparedRange {
   return { p99Ms: p99DowntimeMs ?? Infinity, splitVotes };
 }
@@ -96,7 +89,7 @@ function betterWith(change: Change, question: RangeQuestion, before: Advised, si
     meets(goal, 'spuriousPerDay', point.outlook);
   if (!isStable) return null;
   const estimate = model.crashesAt(point, size);
-  const [from, to] = [compared(before.estimate), compared(estimate)];
+  const [from, to] = [before.estimate.compared(), estimate.compared()];
   const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
   const isBetter =
     estimate.p99Ms() < Infinity &&
@@ -106,7 +99,7 @@ function betterWith(change: Change, question: RangeQuestion, before: Advised, si
 }
 
 function mayBeBetter(small: Crashes, before: Advised): boolean {
-  return isWorthChanging(compared(before.estimate, DOUBT), compared(small, -DOUBT));
+  return isWorthChanging(before.estimate.compared(DOUBT), small.compared(-DOUBT));
 }
 
 /**
@@ -130,7 +123,7 @@ function ranked(changes: readonly Change[], question: RangeQuestion, before: Adv
     const after = betterWith(change, question, before);
     if (after === null) continue;
     const at = found.findIndex(({ estimate }) =>
-      isWorthChanging(compared(estimate), compared(after.estimate)),
+      isWorthChanging(estimate.compared(), after.estimate.compared()),
     );
     found.splice(at < 0 ? found.length : at, 0, { ...after, change });
   }

@@ -34,6 +34,9 @@ import { bestChoice, pointAt, type Choice } from './rangeSearch';
 import { StabilityRule, usualVoteMs } from './stabilityRule';
 import { splitShare } from './widths';
 
+/** Standard errors by which each of two ranges may be better or worse than a medium sample shows. */
+const BEYOND_DOUBT = 1.5;
+
 /** @param unstated the traits for both values of which timeouts must hold */
 export function ruleFor(question: RangeQuestion, unstated = unstatedTraits(question.cluster)): StabilityRule {
   const { cluster } = question;
@@ -191,19 +194,26 @@ function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): Jitter
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
-/** A range that splits clearly fewer votes is not rejected for a p99 that only chance may have made too long. */
+/**
+ * Whether a range is worth changing to. A medium sample decides if it leaves no doubt. A range that splits clearly fewer
+ * votes is not rejected for a p99 that only chance may have made too long.
+ */
 function isClearlyBetter(point: Timeouts, current: Timeouts, model: ClusterModel, size: SampleSize): boolean {
-  const resultOf = (timeouts: Timeouts, errors = 0): ComparedRange => {
-    if (timeouts.heartbeatMs > timeouts.minMs) return { p99Ms: Infinity, splitVotes: 1 };
-    const crashes = model.crashesAt(timeouts, size);
-    return {
-      p99Ms: crashes.p99Ms(errors),
-      tailMs: crashes.tailMs,
-      splitVotes: splitShare(model, timeouts, size),
-    };
-  };
+  if (current.heartbeatMs > current.minMs) return true;
+  const [atBest, atWorst] = [BEYOND_DOUBT, -BEYOND_DOUBT].map((errors) =>
+    isWorthChanging(
+      model.crashesAt(current, MEDIUM).compared(errors),
+      model.crashesAt(point, MEDIUM).compared(-errors),
+    ),
+  );
+  if (atBest === atWorst) return atBest === true;
+  const resultOf = (timeouts: Timeouts): ComparedRange => ({
+    ...model.crashesAt(timeouts, size).compared(),
+    splitVotes: splitShare(model, timeouts, size),
+  });
   const [from, to] = [resultOf(current), resultOf(point)];
-  return isWorthChanging(from, splitsClearlyLess(from.splitVotes, to.splitVotes) ? resultOf(point, -1) : to);
+  const errors = splitsClearlyLess(from.splitVotes, to.splitVotes) ? -1 : 0;
+  return isWorthChanging(from, { ...to, p99Ms: model.crashesAt(point, size).p99Ms(errors) });
 }
 
 function noRange(reason: string): Pick<RangeAdvice, 'trade' | 'tradeParts'> {

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../shared/basics/ids';
 import { wilson } from '../../../shared/basics/proportion';
 import { ascending, quantile } from '../../../shared/basics/quantile';
 import type { SimulatedCrashes } from '../../../shared/predict/prediction';
-import { TAIL_SHARE } from '../../../shared/results/rangeRule';
+import { TAIL_SHARE, type ComparedRange } from '../../../shared/results/rangeRule';
 import { WinTally } from '../../../shared/results/wins';
 import { downtimeIntervals, downtimeQuantiles } from '../../trial/downtimeQuantiles';
 import type { TermOutcome } from './failoverTerms';
@@ -62,6 +62,19 @@ export class Crashes {
   /** Returns the p99 downtime with its rank shifted by `errors` standard errors. */
   p99Ms(errors = 0): number {
     return this.quantileMs(0.99 + errors * Math.sqrt((0.99 * 0.01) / this.crashes));
+  }
+
+  /** @param errors standard errors by which to take the figures worse than they are, or better if negative */
+  compared(errors = 0): ComparedRange {
+    const { crashes, split, tailMs } = this;
+    const splitError = Math.sqrt(split * (1 - split / crashes));
+    // The error of an exponential tail.
+    const tailError = (tailMs - this.quantileMs(1 - TAIL_SHARE)) * Math.sqrt(2 / (TAIL_SHARE * crashes));
+    return {
+      p99Ms: this.p99Ms(errors),
+      tailMs: tailMs === Infinity ? tailMs : tailMs + errors * tailError,
+      splitVotes: (split + errors * splitError) / crashes,
+    };
   }
 
   /** Summarises the crashes like a measured run. */
