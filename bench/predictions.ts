@@ -18,7 +18,7 @@ const QUESTIONS = [
   'predict --nodes 25 --latency 15',
   'predict --places us-east+london+singapore --nodes 5 --pre-vote --check-quorum',
   'advise --loss 1% --persist lognormal:5:0.9 --write-rate 200',
-  'advise --nodes 4 --no-pre-vote --persist lognormal:12:0.8 --goal-p99 1500',
+  'advise --nodes 5 --latency 2 --election-timeout 1000-2000 --goal-p99 600',
 ];
 const HARDEST = 'predict --nodes 25 --latency 15 --loss 30% --transport tcp --blocking-writes';
 const MOST_SECONDS = 5;
