@@ -24,7 +24,12 @@ const HARDEST = 'predict --nodes 25 --latency 15 --loss 30% --transport tcp --bl
 const MOST_SECONDS = 5;
 
 export async function predictions(): Promise<Figure[]> {
-  const plan = { commit: BASELINE, rounds: ROUNDS, limit: 1 / SPEED_UP.each, meanLimit: 1 / SPEED_UP.mean };
+  const plan = {
+    commit: BASELINE,
+    rounds: ROUNDS,
+    limit: Number((1 / SPEED_UP.each).toFixed(3)),
+    meanLimit: 1 / SPEED_UP.mean,
+  };
   const compared = await againstBaseline(plan, questionTimes);
   const { cpuUs } = await usageOf(ROOT, HARDEST.split(' '));
   return [...compared, atMost(`${HARDEST}, processor time`, cpuUs / 1e6, MOST_SECONDS, 's')];
