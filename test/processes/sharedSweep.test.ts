@@ -1,8 +1,10 @@
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { connectQueue } from '../../src/tools/workers/connection';
 import { writeProblem } from '../../src/tools/workers/messages';
+import { disconnectIfSilent } from '../../src/tools/workers/queueConnection';
 import { answersKey } from '../../src/tools/workers/queueKeys';
 import { runSharedSweep } from '../../src/tools/workers/shareSweep';
 import { runWorker } from '../../src/tools/workers/worker';
@@ -132,6 +134,17 @@ describe('a sweep distributed across machines', needs('redis-server'), () => {
     expect(await bytesOf(log.folder)).toEqual(expected);
     expect(worker.said[0]).toBe(`Waiting for sweeps at ${redis.address}, as only.`);
     expect(worker.said[1]).toMatch(/^Working on “sweep”, a sweep from \S+\.$/);
+  });
+
+  it('does not take its own stall for a silent queue', async () => {
+    const { redis: client } = await connectQueue(parseQueueAddress(redis.address));
+    await client.ping();
+    await nextTurn();
+    const asked = disconnectIfSilent(client);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2100);
+    await asked;
+    expect(await client.ping()).toBe('PONG');
+    client.disconnect();
   });
 
   it('is refused by a full queue', async () => {

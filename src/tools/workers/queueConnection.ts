@@ -30,12 +30,16 @@ export class QueueConnection extends Redis {
 
 /** Disconnects unless Redis answers promptly, so that pending commands fail instead of delaying a shutdown. */
 export async function disconnectIfSilent(redis: Redis): Promise<void> {
+  let isPending = true;
   const timer = setTimeout(
-    () => {
-      redis.disconnect();
-    },
+    // After a stall of this process, timers fire before the answer that has arrived meanwhile is read.
+    () =>
+      setImmediate(() => {
+        if (isPending) redis.disconnect();
+      }),
     redis.status === 'ready' ? LAST_ANSWER_MS : 0,
   );
   await redis.ping().catch(() => undefined);
+  isPending = false;
   clearTimeout(timer);
 }
