@@ -9,8 +9,8 @@ import { enter, onLive, timeMs, untilText } from './onLive';
 /** Version 0.10.0. */
 export const BASELINE = 'd0d9ac09';
 const ROUNDS = 3;
-/** The least speed-up of any question, and of their geometric mean. */
-const SPEED_UP = { each: 1.5, mean: 2.5 };
+/** Shares of the baseline's time: 1.5 times as fast for any question, and 2.5 times in their geometric mean. */
+const LIMITS = { limit: 0.666, meanLimit: 0.4 };
 const QUESTIONS = [
   'predict --nodes 5 --latency 15',
   'predict --nodes 4 --latency 1 --persist lognormal:12:0.8',
@@ -24,12 +24,7 @@ const HARDEST = 'predict --nodes 25 --latency 15 --loss 30% --transport tcp --bl
 const MOST_SECONDS = 5;
 
 export async function predictions(): Promise<Figure[]> {
-  const plan = {
-    commit: BASELINE,
-    rounds: ROUNDS,
-    limit: Number((1 / SPEED_UP.each).toFixed(3)),
-    meanLimit: 1 / SPEED_UP.mean,
-  };
+  const plan = { commit: BASELINE, rounds: ROUNDS, ...LIMITS };
   const compared = await againstBaseline(plan, questionTimes);
   const { cpuUs } = await usageOf(ROOT, HARDEST.split(' '));
   return [...compared, atMost(`${HARDEST}, processor time`, cpuUs / 1e6, MOST_SECONDS, 's')];
