@@ -372,3 +372,8 @@ it('a raised minimum blames stalls as assumed unless they were stated', () => {
     choose(short, {}, { stalls: { ...ASSUMED_STALLS, duration: { kind: 'fixed', ms: 100 } } }).why[0],
   ).toContain('mostly by stalls');
 });
+
+it('the range that a remark on jitter names is the one that is recommended with that jitter', () => {
+  const { maxMs } = choose({ nodes: 13, latency: { kind: 'uniform', minMs: 16, maxMs: 24 } }).recommended;
+  expect(ask({ nodes: 13, latency: { kind: 'fixed', ms: 20 } }).trade).toContain(`so use 150–${maxMs} ms`);
+});

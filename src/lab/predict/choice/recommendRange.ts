@@ -182,15 +182,12 @@ function withoutTraits(question: RangeQuestion, advised: Timeouts): WithoutTrait
   return { ...enough, traits: alone.length > 0 ? alone : unstated };
 }
 
-/**
- * Repeats the choice with the usual jitter, if the current range then splits clearly more votes; otherwise null. Like an
- * offer, it takes the medium sample.
- */
+/** Repeats the choice with the usual jitter, if the current range then splits clearly more votes; otherwise null. */
 function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): JitteredChoice | null {
   const { cluster } = question;
   const { withJitter: rate } = jitterCaveat(cluster);
   if (rate === undefined || !splitsClearlyLess(rate.splitVotes, current.outlook.splitVotes)) return null;
-  const chosen = chooseRange({ ...question, cluster: withUsualJitter(cluster) }, MEDIUM);
+  const chosen = chooseRange({ ...question, cluster: withUsualJitter(cluster) });
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
