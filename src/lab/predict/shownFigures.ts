@@ -9,8 +9,9 @@ import {
   type AdvicePoint,
   type BadDay,
   type FailoverFigures,
+  type GoalDowntime,
 } from '../../shared/predict/advice';
-import type { ClusterDescription } from '../../shared/predict/description';
+import { busyAndIdle, type ClusterDescription } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import { onBadDay } from '../../shared/results/rangeRule';
@@ -74,7 +75,23 @@ export function withShownFigures(
   cluster: ClusterDescription,
   size: SampleSize,
 ): AdvicePoint {
-  return { ...point, outlook: { ...point.outlook, ...shownFigures(withTimeouts(cluster, point), size) } };
+  const timed = withTimeouts(cluster, point);
+  const forGoal = point.outlook.forGoal && goalDowntime(timed, size);
+  return {
+    ...point,
+    outlook: { ...point.outlook, ...shownFigures(timed, size), ...(forGoal && { forGoal }) },
+  };
+}
+
+/** Returns the one of `busyAndIdle` with the longer p99 downtime. */
+export function slowerLeader(cluster: ClusterDescription, size: SampleSize): ClusterDescription {
+  const p99Of = (leader: ClusterDescription): number => shownFigures(leader, size).p99DowntimeMs ?? Infinity;
+  return busyAndIdle(cluster).reduce((slower, leader) => (p99Of(leader) > p99Of(slower) ? leader : slower));
+}
+
+export function goalDowntime(cluster: ClusterDescription, size: SampleSize): GoalDowntime {
+  const leader = slowerLeader(cluster, size);
+  return { p99Ms: shownFigures(leader, size).p99DowntimeMs, writesPerSecond: leader.clientLoadPerSecond };
 }
 
 /** The most crashes of a bad day. Each costs more than one of a usual day, and more of them split. */

@@ -33,11 +33,13 @@ import {
   type AdviceFigure,
 } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
+import { failureCasesInWords } from '../predict/failureCase';
+import { firstFixInWords } from '../predict/firstFix';
 import { improvementSentence } from '../predict/improvement';
 import { nodesInWords, type Inputs } from '../predict/inputSources';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { caveatsInWords } from '../predict/caveatWords';
-import { isSameSetting } from '../predict/sameSetting';
+import { isSameRange, isSameSetting } from '../predict/sameSetting';
 import type { JudgedSetting, SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {
@@ -106,19 +108,23 @@ function isNearest({ recommended, forSplitLimit }: RangeAdvice): boolean {
 }
 
 /**
- * Builds the one-line recommendation, preceded by any warnings.
+ * Builds the one-line recommendation, preceded by any warnings. If an input needs a fix, that is the headline.
  *
  * @param isAssumed whether the recommended heartbeat interval is a default that nobody entered
  */
 export function recommendationLead(recommendation: RangeAdvice, isAssumed: boolean): Block[] {
-  const { recommended, warnings } = recommendation;
-  const title = isNearest(recommendation) ? 'Nearest' : 'Recommended';
+  const { recommended, warnings, firstFix, badDay } = recommendation;
+  const title = isNearest(recommendation) || firstFix !== null ? 'Nearest' : 'Recommended';
+  const setting = `${title}  ${settingInWords(recommended)}${isAssumed ? ' (assumed)' : ''}`;
+  if (firstFix === null)
+    return blocksOf(
+      text(warnings, 'warn'),
+      lead({ text: setting, tone: recommended.feasible ? 'good' : 'warn' }),
+    );
   return blocksOf(
+    lead({ text: `${firstFixInWords(firstFix)}.`, tone: 'warn' }),
     text(warnings, 'warn'),
-    lead({
-      text: `${title}  ${settingInWords(recommended)}${isAssumed ? ' (assumed)' : ''}`,
-      tone: recommended.feasible ? 'good' : 'warn',
-    }),
+    badDay !== null && text(`${setting}, as a stopgap`, 'strong'),
   );
 }
 
@@ -141,6 +147,39 @@ export function badDayBlocks(range: RangeMs, badDay: BadDay | null = null): Bloc
   return text(badDayInWords(range, badDay), fails ? 'warn' : undefined);
 }
 
+/** Builds the table of the current and the new setting. Its spurious elections are those that decided. */
+function settingsTable(advice: RangeAdvice, currentName: string): Block | null {
+  const { current, recommended, forSplitLimit, hardship } = advice;
+  const changes = !isSameSetting(recommended, current);
+  const hasUsualRate =
+    hardship === null || predictedPerDay(current.outlook.spurious.perDay) !== predictedPerDay(0);
+  const columns: (readonly [string, (point: AdvicePoint) => string] | false)[] = [
+    changes && isSameRange(recommended, current) && ['heartbeat', ({ heartbeatMs }) => `${heartbeatMs} ms`],
+    ['split-vote rate', ({ outlook }) => splitVotesInWords(outlook)],
+    ['median', ({ outlook }) => duration(outlook.p50DowntimeMs)],
+    ['p99', ({ outlook }) => duration(outlook.p99DowntimeMs)],
+    hasUsualRate && ['spurious elections', ({ outlook }) => predictedPerDay(outlook.spurious.perDay)],
+    hardship !== null && [
+      `${hasUsualRate ? '…' : 'spurious elections'} ${failureCasesInWords([hardship])}`,
+      ({ outlook: { spuriousInHardship: rate = null } }) =>
+        rate === null ? 'votes come too late' : predictedPerDay(rate),
+    ],
+  ];
+  const shown = columns.filter((column) => column !== false);
+  const row = (name: string, point: AdvicePoint): Cell[] => [
+    `${rangeInWords(point)} (${name})`,
+    ...shown.map(([, cellOf]) => cellOf(point)),
+  ];
+  return numbers(
+    ['range', ...shown.map(([head]) => head)],
+    [
+      row(currentName, current),
+      changes && row('new', recommended),
+      forSplitLimit !== null && row('for the limit', forSplitLimit),
+    ],
+  );
+}
+
 /**
  * Compares the recommended range with the current one.
  *
@@ -148,34 +187,14 @@ export function badDayBlocks(range: RangeMs, badDay: BadDay | null = null): Bloc
  * @param beside remarks on the table's figures
  */
 export function tradeBlocks(
-  {
-    current,
-    recommended,
-    forSplitLimit,
-    badDay,
-    trade,
-    why,
-    improvements,
-  }: RangeAdvice & Pick<Advice, 'improvements'>,
+  advice: RangeAdvice & Pick<Advice, 'improvements'>,
   currentName: string,
   beside: Parts<Block> = [],
 ): Block[] {
-  const row = (name: string, point: AdvicePoint): Cell[] => [
-    `${rangeInWords(point)} (${name})`,
-    splitVotesInWords(point.outlook),
-    ...[point.outlook.p50DowntimeMs, point.outlook.p99DowntimeMs].map((ms) => duration(ms)),
-    predictedPerDay(point.outlook.spurious.perDay),
-  ];
+  const { recommended, badDay, trade, why, improvements } = advice;
   return blocksOf(
     text(trade),
-    numbers(
-      ['range', 'split-vote rate', 'median', 'p99', 'spurious elections'],
-      [
-        row(currentName, current),
-        !isSameSetting(recommended, current) && row('new', recommended),
-        forSplitLimit !== null && row('for the limit', forSplitLimit),
-      ],
-    ),
+    settingsTable(advice, currentName),
     beside,
     text(
       improvements.map((one) => improvementSentence(one, recommended)),

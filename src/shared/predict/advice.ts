@@ -12,6 +12,7 @@ import { traitsShape } from '../cluster/traits';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 import type { FailureCase } from './failureCase';
+import type { FirstFix } from './firstFix';
 import type { RateCaveats } from './rateCaveats';
 import type { WithoutTraits } from './unstatedTraits';
 
@@ -57,7 +58,7 @@ export const adviceEnvironmentSchema = z
     /** The site of each node. If undefined or null, all links have the same latency. */
     places: z.optional(z.nullable(placesSchema)),
     persist: distributionSchema,
-    /** Log syncs per second on each server. Defaults to the client load, or else `ASSUMED_WRITES_PER_SECOND`. */
+    /** Log syncs per second on each server. Defaults to `ASSUMED_WRITES_PER_SECOND`, or a higher client load. */
     writesPerSecond: z.optional(writeRateSchema),
     /** Probability that a message is lost, independently for each message. */
     loss: z.number().min(0).max(MAX_LOSS),
@@ -165,8 +166,22 @@ export function deposesLeaders({ spuriousPerDay }: Pick<BadDay, 'spuriousPerDay'
   return spuriousPerDay > DEFAULT_GOAL.spuriousPerDay;
 }
 
+/** The p99 downtime by which a downtime goal is judged: that of an idle or a busy leader, whichever is longer. */
+export interface GoalDowntime {
+  readonly p99Ms: number | null;
+  /** The writes of that leader. 0 if the idle one is slower. */
+  readonly writesPerSecond: number;
+}
+
 export interface Outlook extends FailoverFigures {
+  /** Undefined without a downtime goal, and may be if `p99DowntimeMs` misses it already. */
+  readonly forGoal?: GoalDowntime;
   readonly spurious: SpuriousRate;
+  /**
+   * The spurious elections per day in the recommendation's `hardship`, if it has one. Null if they are few, but a
+   * majority replies too late.
+   */
+  readonly spuriousInHardship?: number | null;
   /** The longest pause of the leader that causes no election, provided that no heartbeat is lost or late. */
   readonly survivesPauseMs: number;
   readonly heartbeatsPerSecond: number;
@@ -272,6 +287,8 @@ export interface RangeAdvice {
   readonly badDay: BadDay | null;
   /** The failure case for which the minimum or the heartbeat is changed, if any. `--json` has released this name. */
   readonly hardship: FailureCase | null;
+  /** What to do before changing the timeouts. Null unless the recommended ones are a stopgap, or there are none. */
+  readonly firstFix: FirstFix | null;
   /** The timeouts that suffice without the unstated traits. Null unless they change the recommendation. */
   readonly withoutTraits: WithoutTraits | null;
   /** A sentence stating the recommended range with its benefits and costs, and one on `withoutTraits`. */
@@ -337,7 +354,9 @@ export function meets(goal: AdviceGoal, name: GoalName, outlook: Outlook): boole
   return limit === null || (value !== null && value <= limit);
 }
 
+/** Returns the figure by which a goal is judged. */
 export function valueOf(outlook: Outlook, name: GoalName): number | null {
+  if (name === 'p99DowntimeMs' && outlook.forGoal !== undefined) return outlook.forGoal.p99Ms;
   return name === 'spuriousPerDay' ? outlook.spurious.perDay : outlook[name];
 }
 

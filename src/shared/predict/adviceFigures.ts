@@ -19,6 +19,7 @@ import {
   type AdviceGoal,
   type AdvicePoint,
   type AdviceRequest,
+  type GoalDowntime,
   type GoalName,
   type SpuriousRate,
   type GoalVerdict,
@@ -65,8 +66,16 @@ export function settingInWords(point: Timeouts): string {
 
 /** Formats the rate of writes, such as "10 writes per second (assumed)". */
 export function writeRateInWords({ writesPerSecond: rate, assumed }: ClusterDescription): string {
-  const source = assumed.writesPerSecond ? ' (assumed)' : '';
-  return `${threeDigits(rate)} ${rate === 1 ? 'write' : 'writes'} per second${source}`;
+  return `${writesInWords(rate)}${assumed.writesPerSecond ? ' (assumed)' : ''}`;
+}
+
+/** Formats the leader whose downtime decides a goal, as an adverbial. */
+export function leaderInWords({ writesPerSecond }: GoalDowntime): string {
+  return writesPerSecond === 0 ? 'with an idle leader' : `at ${writesInWords(writesPerSecond)}`;
+}
+
+function writesInWords(perSecond: number): string {
+  return `${threeDigits(perSecond)} ${perSecond === 1 ? 'write' : 'writes'} per second`;
 }
 
 /** Whether a heartbeat interval is the current one of a generic implementation, and nobody entered it. */
@@ -120,7 +129,10 @@ export function adviceFigures(
   const cluster = describeAdvised(request);
   const failover = basisOf(request, FAILOVER_INPUTS);
   const bases: Record<GoalName, string> = {
-    p99DowntimeMs: failover,
+    p99DowntimeMs:
+      outlook.forGoal === undefined
+        ? failover
+        : `${leaderInWords(outlook.forGoal)} · ${basisOf(request, [...FAILOVER_INPUTS, 'writeRate'])}`,
     spuriousPerDay: basisOf(
       request,
       usesWriteRate({ ...cluster, ...stating(unstatedTraits(cluster), false) })

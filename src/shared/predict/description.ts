@@ -45,7 +45,8 @@ type Statement = WantedCluster & Partial<Omit<ClusterDescription, keyof WantedCl
 export function describeCluster(stated: Statement): ClusterDescription {
   const { nodes } = stated;
   const persist = predictedWrite(stated);
-  const writeRate = stated.writesPerSecond ?? writeRateOfLoad(stated, persist);
+  const ofLoad = writeRateOfLoad(stated, persist);
+  const writeRate = stated.writesPerSecond ?? (ofLoad < ASSUMED_WRITES_PER_SECOND ? undefined : ofLoad);
   const conditions = { ...DEFAULT_CONDITIONS, ...stated, nodeTimeouts: [] };
   const { links, slowDisks } = conditionsOfParticipants(nodes, conditions);
   return {
@@ -76,9 +77,9 @@ export function describeExperiment(experiment: Experiment): ClusterDescription {
 }
 
 /** Returns the commands per second of a load, which all count as writes. A closed-loop client sends one per commit. */
-function writeRateOfLoad(settings: ClusterSettings, persist: Distribution): number | undefined {
+function writeRateOfLoad(settings: ClusterSettings, persist: Distribution): number {
   const { clientLoadPerSecond, clients } = settings;
-  if (!clients) return clientLoadPerSecond > 0 ? clientLoadPerSecond : undefined;
+  if (!clients) return clientLoadPerSecond;
   const commitMs = 2 * medianOf(decidingLink(settings)) + medianOf(persist);
   return Math.min(MAX_CLIENT_LOAD, (1000 * clients) / commitMs);
 }
@@ -96,6 +97,16 @@ export function asSimulated<T extends CommonSettings>(cluster: T): T {
     // With leases, followers ignore candidates for as long as with CheckQuorum.
     checkQuorum: cluster.checkQuorum || cluster.leaseReads === true,
   };
+}
+
+/**
+ * Returns the leaders for which a downtime goal must hold: a busy one, and an idle one. Commands reset the followers'
+ * timers too, so a busy leader's crash is noticed up to a heartbeat later.
+ */
+export function busyAndIdle(cluster: ClusterDescription): ClusterDescription[] {
+  const idle = withoutLoad(cluster);
+  const clientLoadPerSecond = Math.max(cluster.writesPerSecond, writeRateOfLoad(cluster, cluster.persist));
+  return clientLoadPerSecond > 0 ? [{ ...idle, clientLoadPerSecond }, idle] : [idle];
 }
 
 /** Removes the commands that reset the followers' timers. The write rate and the leases stay. */

@@ -84,10 +84,15 @@ const ASSUMED: Readonly<Record<FailureCase['kind'], string>> = {
   'usual-day': '',
 };
 
-/** Formats an instability as a clause that names its assumptions. */
-export function whyUnstable(instability: Instability, subject: string): string {
+/**
+ * Formats an instability as a clause that names its assumptions.
+ *
+ * @param limitPerDay the limit that its spurious elections exceed, which rounding must not hide
+ */
+export function whyUnstable(instability: Instability, subject: string, limitPerDay = 1): string {
   const when = `${failureCasesInWords([instability])}${ASSUMED[instability.kind]},`;
-  return 'replyMs' in instability
-    ? `${when} a majority can take ${duration(instability.replyMs)} to reply`
-    : `${when} ${subject} would depose healthy leaders (${predictedPerDay(instability.spuriousPerDay)})`;
+  if ('replyMs' in instability)
+    return `${when} a majority can take ${duration(instability.replyMs)} to reply`;
+  const rate = predictedPerDay(instability.spuriousPerDay);
+  return `${when} ${subject} would depose healthy leaders (${rate === predictedPerDay(limitPerDay) ? 'just over ' : ''}${rate})`;
 }

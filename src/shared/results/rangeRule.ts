@@ -48,6 +48,9 @@ export interface RangeResult {
  */
 export const FRAGILE_SPLITS = 0.007;
 
+/** A timeout of more than this multiple of the current one, or of a system's default, is only a stopgap. */
+export const STOPGAP_FACTOR = 10;
+
 /** Whether a range ends below twice its minimum. */
 export function isNarrow(minMs: number, widthMs: number): boolean {
   return widthMs < minMs;

@@ -9,24 +9,27 @@ import {
   type Advice,
   type AdvicePoint,
   type AdviceRequest,
+  type AdviceGoal,
   type Alternative,
+  type Verification,
 } from '../../shared/predict/advice';
 import { adviceQuestion, describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';
+import type { ClusterDescription } from '../../shared/predict/description';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { improvementsFor } from '../../lab/predict/choice/improvements';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { adviseRange, chooseRange } from '../../lab/predict/choice/recommendRange';
 import { causesOfElections } from '../../lab/predict/removedInputs';
-import { crashesIfAny, withShownFigures } from '../../lab/predict/shownFigures';
+import { crashesIfAny, slowerLeader, withShownFigures } from '../../lab/predict/shownFigures';
 import { modeledCause } from './causes';
 import { binding, otherGoals } from './goals';
 import { leadersAdvice } from './leaders';
 import { linkWarnings } from './linkWords';
 import { slowDiskWarning } from './slowDisk';
-import { verificationOf } from './verify';
+import { verificationOf, withDowntimeOf } from './verify';
 import { assumptionsOf } from './words';
-import { USUAL_SAMPLE } from '../../lab/predict/failovers/sampleSize';
+import { USUAL_SAMPLE, type SampleSize } from '../../lab/predict/failovers/sampleSize';
 
 /** Recommends a timeout range and heartbeat interval for the request's goals, with a verdict on each goal. */
 export function computeAdvice(request: AdviceRequest): Advice {
@@ -38,10 +41,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
   const { recommended, forSplitLimit, warnings, current } = recommendation;
   const why = [...recommendation.why, ...assumedCause(request, current)];
   const advised = withTimeouts(question.cluster, recommended);
-  const { summary, downtimesMs = [] } = crashesIfAny(advised, size) ?? {};
-  const { trials: crashes = 0, capped = 0, splitVoteRate } = summary ?? {};
-  const split = splitVoteRate?.successes ?? 0;
-  const verified = verificationOf(goal, ascending(downtimesMs), { crashes, split, capped });
+  const verified = verifiedAt(advised, goal, size);
   const refuted = recommended.feasible
     ? FAILOVER_GOALS.filter((name) => goal[name] < Infinity && verified.verdicts[name] === 'fails')
     : [];
@@ -79,6 +79,22 @@ export function computeAdvice(request: AdviceRequest): Advice {
     leaders: leadersAdvice(request, timing),
     assumptions: assumptionsOf(request, recommendation.withoutTraits),
   };
+}
+
+/** Judges the goals by the crashes behind the shown figures, and a downtime goal by those of the slower leader. */
+function verifiedAt(cluster: ClusterDescription, goal: AdviceGoal, size: SampleSize): Verification {
+  const of = (leader: ClusterDescription): Verification => {
+    const { summary, downtimesMs = [] } = crashesIfAny(leader, size) ?? {};
+    const { trials: crashes = 0, capped = 0, splitVoteRate } = summary ?? {};
+    return verificationOf(goal, ascending(downtimesMs), {
+      crashes,
+      split: splitVoteRate?.successes ?? 0,
+      capped,
+    });
+  };
+  return goal.p99DowntimeMs === Infinity
+    ? of(cluster)
+    : withDowntimeOf(of(slowerLeader(cluster, size)), of(cluster));
 }
 
 /** Returns a remark if the current timeouts are unstable because of an input that nobody gave. */

@@ -26,6 +26,7 @@ import {
   type Instability,
 } from '../../shared/predict/failureCase';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
+import { STOPGAP_FACTOR } from '../../shared/results/rangeRule';
 import { variableInWords } from '../../shared/systems/origin';
 import {
   addsPreVote,
@@ -46,9 +47,6 @@ type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'> & {
   /** Whether the only advice is to make the servers' settings equal. */
   readonly onlyEqualises?: boolean;
 };
-
-/** Multiple of the default timeout beyond which raising the timeout is recommended only as a stopgap. */
-export const STOPGAP_FACTOR = 10;
 
 const WHY_PRE_VOTE =
   'The figures include PreVote. It keeps a member that was cut off from deposing the leader when it returns, and fewer failovers lose a term.';

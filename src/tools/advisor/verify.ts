@@ -28,3 +28,8 @@ export function verificationOf(
     },
   };
 }
+
+/** Gives a verification the p99 downtime of the leader that decides the downtime goal. */
+export function withDowntimeOf({ p99DowntimeMs, verdicts }: Verification, shown: Verification): Verification {
+  return { ...shown, p99DowntimeMs, verdicts: { ...shown.verdicts, p99DowntimeMs: verdicts.p99DowntimeMs } };
+}

@@ -1,31 +1,26 @@
-import { roundBetween } from '../../../shared/basics/roundNumbers';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { splitFormula } from '../../../shared/cluster/splitProbability';
 import {
   GOAL_NAMES,
   meets,
-  room,
   withTimeouts,
   type AdvicePoint,
   type MinAndHeartbeat,
   type Outlook,
   type Timeouts,
 } from '../../../shared/predict/advice';
-import { ACCEPTED_RISKS, isWithin, type AcceptedRisk } from '../../../shared/predict/failureCase';
+import { ACCEPTED_RISKS, type AcceptedRisk } from '../../../shared/predict/failureCase';
 import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
 import type { ClusterModel } from '../clusterModel';
 import { explorerOf, FEWEST_ELECTIONS, ROUGH, type SampleSize } from '../failovers/sampleSize';
 import { survivesPauseMs } from '../spurious/stallModel';
+import { downtimeForGoal } from './downtimeGoal';
 import { fragileWidthMs } from './fragility';
 import { MARGIN, type StabilityRule } from './stabilityRule';
 import { splitShare, Widths, withWidth } from './widths';
 
 /** A limit on split votes costs too much if it multiplies the p99 downtime by more than this. */
 const TOO_COSTLY = 2;
-/** The share of a rough sample's p99 that the true one surely has, also with another heartbeat. */
-const ROUGH_MARGIN = 0.85;
-/** If no minimum meets the goals, this many of the nearest get a larger sample, because the rough one is too noisy. */
-const NEAREST_FINALISTS = 2;
 
 /** The best range for one minimum timeout and heartbeat interval. Its figures are only as precise as its goals need. */
 export interface Choice {
@@ -34,24 +29,23 @@ export interface Choice {
   readonly preferred: AdvicePoint;
   /** The range needed to meet the limit on split votes, if it was rejected as too costly; otherwise null. */
   readonly forSplitLimit: AdvicePoint | null;
-  /** Whether the downtime goal is within the sampling error at some width. */
-  readonly mayBeFast: boolean;
-  /** The best range without the downtime goal's lower minimum. Undefined unless the minimum was lowered. */
-  readonly unlowered?: AdvicePoint;
 }
 
-/** Returns the best timeouts for a rule's goal, or null if no range elects a leader after 99% of crashes. */
-export function bestChoice(rule: StabilityRule, size: SampleSize): Choice | null {
-  const usual = steadiest(rule, rule.timings(), size) ?? choose(rule, rule.calmestTiming(), size);
-  if (rule.goal.p99DowntimeMs === Infinity || usual === null || usual.point.feasible) return usual;
-  // Headroom yields to a downtime goal, as in the advice for a system.
-  const choice = lowered(rule.withoutHeadroom(), usual, size);
-  return choice === usual ? usual : { ...choice, unlowered: usual.preferred };
+/**
+ * Returns the best timeouts, whether or not they meet a downtime goal. Null if no range elects a leader after 99% of
+ * crashes.
+ */
+export function usualChoice(rule: StabilityRule, size: SampleSize): Choice | null {
+  return steadiest(rule, rule.timings(), size) ?? choose(rule, rule.calmestTiming(), size);
 }
 
 /** Returns the figures of an idle cluster with these timeouts, and whether they meet the rule's goal. */
 export function pointAt(rule: StabilityRule, timeouts: Timeouts, size: SampleSize): AdvicePoint {
-  const outlook = outlookAt(rule.model, timeouts, size);
+  const idle = outlookAt(rule.model, timeouts, size);
+  const mayBeFast = rule.goal.p99DowntimeMs < Infinity && meets(rule.goal, 'p99DowntimeMs', idle);
+  const outlook = mayBeFast
+    ? { ...idle, forGoal: downtimeForGoal(withTimeouts(rule.cluster, timeouts), size) }
+    : idle;
   const feasible =
     timeouts.minMs >= rule.shortestMinMs &&
     GOAL_NAMES.every((name) => meets(rule.goal, name, outlook)) &&
@@ -95,7 +89,7 @@ function steadiest(
  * Spurious elections depend on the range's width, and the width on the timing, so the two are iterated in turn. Small
  * samples come first, as most timings are discarded.
  */
-function firstStable(
+export function firstStable(
   rule: StabilityRule,
   timings: readonly MinAndHeartbeat[],
   size: SampleSize,
@@ -131,49 +125,6 @@ function firstToExplore(
   return timings.findIndex((timing) => rule.holds({ ...timing, maxMs: MAX_TIMEOUT_MS }, acceptedRisk));
 }
 
-/**
- * Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. A
- * choice that keeps no leader after the loss of a site or a node is taken only if it meets all goals.
- */
-function lowered(rule: StabilityRule, usual: Choice, size: SampleSize): Choice {
-  const { goal } = rule;
-  const at = (minMs: number, stage: SampleSize): Choice | null =>
-    steadiest(rule, rule.timingsAt(minMs), stage);
-  const shortfall = ({ point }: Choice): number =>
-    -Math.min(...GOAL_NAMES.map((name) => room(goal, name, point.outlook)));
-  const minimums = roundBetween(rule.shortestMinMs, usual.point.minMs)
-    .filter((minMs) => minMs < usual.point.minMs)
-    .reverse();
-  // Shorter timeouts shorten the downtime at most in proportion, because the delays stay.
-  const leastShortfall = (minMs: number, { point }: Choice): number =>
-    Math.log((ROUGH_MARGIN * (point.outlook.p99DowntimeMs ?? 0) * minMs) / point.minMs / goal.p99DowntimeMs);
-  const nearestFirst = (choices: readonly (Choice | null)[]): Choice[] =>
-    choices
-      .flatMap((choice) => (choice && isWithin('bad-day', rule.instabilitiesOf(choice.point)) ? choice : []))
-      .filter((choice) => shortfall(choice) < shortfall(usual))
-      .sort((a, b) => shortfall(a) - shortfall(b));
-  const missed: Choice[] = [];
-  for (const minMs of minimums) {
-    if (leastShortfall(minMs, missed.at(-1) ?? usual) > 0) continue;
-    const rough = at(minMs, ROUGH);
-    if (rough === null) break;
-    const mayFit = rough.mayBeFast && shortfall(rough) < Math.log(2);
-    const choice = mayFit ? at(minMs, size) : null;
-    if (choice?.point.feasible === true) return choice;
-    missed.push(rough);
-  }
-  const toBeat = shortfall(nearestFirst(missed)[0] ?? usual);
-  const isUntried = (minMs: number): boolean => missed.every(({ point }) => point.minMs !== minMs);
-  for (const minMs of minimums.filter((ms) => isUntried(ms) && leastShortfall(ms, usual) < toBeat)) {
-    const rough = at(minMs, ROUGH);
-    if (rough === null) break;
-    missed.push(rough);
-  }
-  const finalists = nearestFirst(missed).slice(0, NEAREST_FINALISTS);
-  const [nearest] = nearestFirst(finalists.map(({ point }) => at(point.minMs, explorerOf(size))));
-  return (nearest && at(nearest.point.minMs, size)) ?? usual;
-}
-
 function choose(rule: StabilityRule, timing: MinAndHeartbeat, size: SampleSize): Choice | null {
   const { model, goal, current } = rule;
   const widths = new Widths(model, timing);
@@ -183,38 +134,24 @@ function choose(rule: StabilityRule, timing: MinAndHeartbeat, size: SampleSize):
   // Narrowing a range can prolong its very slowest failovers, so only a range that is narrow already may stay so.
   const mayBeNarrow = isNarrow(current.minMs, current.maxMs - current.minMs);
   const fromMs = mayBeNarrow ? fragileWidthMs(timing, model.cluster) : timing.minMs;
-  const limitMs = goal.p99DowntimeMs;
-  const explored = preferredRange(widths.contenders(exploring, fromMs));
-  // At a lowered minimum, a preferred range that clearly misses the goal is neither chosen nor shown.
-  const isSettled =
-    size === exploring ||
-    (timing.minMs < current.minMs &&
-      explored !== undefined &&
-      widths.isRuledOut(explored.widthMs, limitMs, exploring));
-  const best = isSettled ? explored : preferredRange(widths.contenders(size, fromMs));
+  const best = preferredRange(widths.contenders(size, fromMs));
   if (best === undefined) return null;
   const preferred = point(best.widthMs, exploring);
-  const neededMs = widthForSplitLimit(rule, widths, best.widthMs, size);
-  const choice = { preferred, mayBeFast: true, forSplitLimit: null };
-  if (limitMs === Infinity) {
-    if (goal.splitVotes === Infinity) return { ...choice, point: preferred };
-    const needed = point(neededMs, size);
-    const isCostly = (needed.outlook.p99DowntimeMs ?? Infinity) > TOO_COSTLY * best.p99Ms;
-    return isCostly ? { ...choice, point: preferred, forSplitLimit: needed } : { ...choice, point: needed };
-  }
-  const fastMs = widths.all.findLast((ms) => ms <= neededMs && widths.isFast(ms, limitMs, size));
-  if (fastMs !== undefined) return { ...choice, point: point(fastMs, size) };
-  const all = widths.contenders(exploring, 0);
-  const { widthMs } = all.reduce((a, b) => (b.p99Ms < a.p99Ms ? b : a), all[0] ?? best);
-  const mayBeFast = all.some((one) => !widths.isRuledOut(one.widthMs, limitMs, exploring));
-  return { ...choice, mayBeFast, point: point(widthMs, mayBeFast ? size : exploring) };
+  if (goal.splitVotes === Infinity) return { preferred, point: preferred, forSplitLimit: null };
+  const needed = point(widthForSplitLimit(rule, widths, best.widthMs, size), size);
+  // A downtime goal says what the limit on split votes may cost.
+  const isCostly =
+    goal.p99DowntimeMs === Infinity && (needed.outlook.p99DowntimeMs ?? Infinity) > TOO_COSTLY * best.p99Ms;
+  return isCostly
+    ? { preferred, point: preferred, forSplitLimit: needed }
+    : { preferred, point: needed, forSplitLimit: null };
 }
 
 /**
  * Returns the narrowest candidate width of at least `fromMs` that meets the split vote limit, with a margin if
  * possible, or `fromMs` if none does. Widths that cannot meet the downtime goal are skipped.
  */
-function widthForSplitLimit(
+export function widthForSplitLimit(
   { goal }: StabilityRule,
   widths: Widths,
   fromMs: number,

@@ -7,6 +7,7 @@ import {
   rangeInWords,
   threeDigits,
 } from '../../../shared/basics/format';
+import { same } from '../../../shared/basics/same';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import {
   HEADROOM,
@@ -20,13 +21,18 @@ import {
   type RangeAdvice,
   type TradeParts,
 } from '../../../shared/predict/advice';
-import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../../shared/predict/adviceFigures';
+import {
+  goalInWords,
+  leaderInWords,
+  NO_LOST_HEARTBEAT,
+  settingInWords,
+} from '../../../shared/predict/adviceFigures';
 import type { CauseName } from '../../../shared/predict/causes';
 import { JITTER } from '../../../shared/predict/caveatWords';
 import { failureCasesInWords, whyUnstable, type Instability } from '../../../shared/predict/failureCase';
 import { splitVotesInWords } from '../../../shared/predict/predictedRate';
 import type { OtherRate } from '../../../shared/predict/rateCaveats';
-import { isSameRange } from '../../../shared/predict/sameSetting';
+import { isSameMinAndHeartbeat, isSameRange } from '../../../shared/predict/sameSetting';
 import { withoutTraitsInWords } from '../../../shared/predict/unstatedTraits';
 import {
   isNarrow,
@@ -87,8 +93,7 @@ interface Finding
   /** The preferred range on a bad day, if a fragile one is kept; otherwise null. */
   readonly widerOnBadDay: BadDay | null;
   readonly instabilities: Instabilities;
-  /** The best range without the downtime goal, if the minimum was lowered for that goal; otherwise null. */
-  readonly unlowered: AdvicePoint | null;
+  readonly withoutGoal: () => AdvicePoint;
   /** Null unless the current range is kept, and owes its few split votes to a constant latency. */
   readonly jittered: JitteredChoice | null;
 }
@@ -101,8 +106,8 @@ export function recommendationInWords(
   return {
     ...words,
     ...(withoutTraits && { trade: `${words.trade} ${withoutTraitsInWords(withoutTraits, recommended)}` }),
-    warnings: [...givenUp(finding), ...warnings(finding)],
-    why: [...whyMinAndHeartbeat(finding), whyWidth(finding)],
+    warnings: [...givenUp(finding), ...onlyFragile(finding), ...warnings(finding)],
+    why: [...whyMinAndHeartbeat(finding), ...whyNotCurrent(finding), whyWidth(finding)],
   };
 }
 
@@ -130,6 +135,8 @@ function trade(finding: Finding): TradeParts {
       : 'Shorter minimums were not tried: they let briefer pauses depose the leader.';
     return { lead: `Keep ${rangeInWords(current)}`, effect: whyKept(finding), proviso };
   }
+  if (recommended.minMs < current.minMs && finding.goal.p99DowntimeMs < Infinity)
+    return { lead: changeInWords(current, recommended), effect: effectOfLowering(finding), proviso: '' };
   const gains = gainsInStability(finding);
   return {
     lead: changeInWords(current, recommended),
@@ -143,6 +150,19 @@ function trade(finding: Finding): TradeParts {
 
 function changeInWords(from: AdvicePoint, to: AdvicePoint): string {
   return to.heartbeatMs === from.heartbeatMs ? rangeInWords(to) : settingInWords(to);
+}
+
+/** Names the current setting by what the new one changes. */
+function currentInWords(current: AdvicePoint, recommended: AdvicePoint): string {
+  return isSameRange(current, recommended)
+    ? `a heartbeat of ${current.heartbeatMs} ms`
+    : rangeInWords(current);
+}
+
+function effectOfLowering({ current: { outlook: from }, recommended: { outlook: to } }: Finding): string {
+  const pause = `the leader still survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
+  const before = from.p99DowntimeMs === null ? '' : ` instead of ${duration(from.p99DowntimeMs)}`;
+  return `a p99 downtime of ${duration(to.p99DowntimeMs)}${before}, and ${pause}`;
 }
 
 function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoice): TradeParts {
@@ -160,7 +180,7 @@ function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoic
 /** Says that the current setting fails. A heartbeat that outlasts a minimum which is long enough takes the blame. */
 function failureInWords(current: AdvicePoint, recommended: AdvicePoint): string {
   const isForHeartbeat = recommended.minMs === current.minMs && current.heartbeatMs >= current.minMs;
-  const culprit = isForHeartbeat ? `a heartbeat of ${current.heartbeatMs} ms` : rangeInWords(current);
+  const culprit = currentInWords(current, isForHeartbeat ? current : recommended);
   return `${culprit} does not reliably keep or elect a leader`;
 }
 
@@ -191,8 +211,8 @@ function effectOfHolding(gain: string, current: AdvicePoint, recommended: Advice
     ...(toMs > SAME_P99 * fromMs ? [`a p99 ${duration(toMs - fromMs)}`] : []),
   ];
   return costs.length > 0
-    ? `${gain}, for ${inSeries(costs)} longer than at ${rangeInWords(current)}`
-    : `${gain}, and fails over at least as fast as ${rangeInWords(current)}`;
+    ? `${gain}, for ${inSeries(costs)} longer than ${isSameRange(current, recommended) ? 'with' : 'at'} ${currentInWords(current, recommended)}`
+    : `${gain}, and fails over at least as fast as ${isSameRange(current, recommended) ? 'with ' : ''}${currentInWords(current, recommended)}`;
 }
 
 function effectOfChange(current: AdvicePoint, recommended: AdvicePoint): string {
@@ -231,12 +251,21 @@ function splitsInWords(before: Outlook, after: Outlook): string {
 }
 
 /** Says in which failure cases the recommended range keeps no stable leader, and why it is still recommended. */
-function givenUp({ recommended, unlowered, instabilities: { left } }: Finding): string[] {
+function givenUp({ goal, recommended, withoutGoal, instabilities: { left } }: Finding): string[] {
   if (left.length === 0) return [];
   const [range, when] = [rangeInWords(recommended), failureCasesInWords(left)];
-  if (unlowered === null) return [`No setting keeps a stable leader ${when}, and nor does ${range}.`];
+  const unlowered = goal.p99DowntimeMs < Infinity ? withoutGoal() : recommended;
+  if (isSameMinAndHeartbeat(unlowered, recommended))
+    return [`No setting keeps a stable leader ${when}, and nor does ${range}.`];
   return [
     `For your downtime goal, ${range} gives up a stable leader ${when}. Without that goal, use ${settingInWords(unlowered)}, whose p99 downtime is ${duration(unlowered.outlook.p99DowntimeMs)}.`,
+  ];
+}
+
+function onlyFragile({ goal, recommended, badDay, isFragileAt }: Finding): string[] {
+  if (goal.p99DowntimeMs === Infinity || !recommended.feasible || !isFragileAt(recommended)) return [];
+  return [
+    `Only a fragile range meets your downtime goal: on a bad day, ${rangeInWords(recommended)} splits ${splitVotesInWords(badDay)} of elections.`,
   ];
 }
 
@@ -269,11 +298,10 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
     return [
       `The minimum is lowered to leave room for a range, as no timeout may exceed ${duration(MAX_TIMEOUT_MS)}.`,
     ];
-  if (minMs < current.minMs) {
+  if (minMs < current.minMs)
     return [
-      `The minimum is lowered for the downtime goal. The leader then survives a pause of only ${duration(recommended.outlook.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}.`,
+      `The minimum is lowered for the downtime goal${recommended.feasible ? ', and no further than that needs' : ''}.`,
     ];
-  }
   const changed = inSeries(
     [
       ...(minMs > current.minMs ? ['minimum is raised'] : []),
@@ -293,8 +321,13 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
     finding.causes.length === 0
       ? 'even without any delay, loss or stall'
       : `mostly by ${inSeries(finding.causes.map((name) => words[name]))}`;
-  const ofTraits = cured.find(({ kind }) => kind === 'usual-day');
-  const namesReply = ofTraits === undefined && deciding !== null && 'replyMs' in deciding;
+  const deposed = meets(goal, 'spuriousPerDay', current.outlook)
+    ? []
+    : [
+        `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, ${cause})`,
+      ];
+  const namesReply = deciding !== null && 'replyMs' in deciding;
+  const subject = cured.some((one) => same(one, deciding)) ? 'the current timeouts' : 'a smaller change';
   const reasons = [
     ...(current.minMs < shortestMinMs && !namesReply
       ? [`a vote can take ${duration(shortestMinMs)} to return`]
@@ -302,25 +335,39 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
     ...(meets(goal, 'heartbeatsPerSecond', current.outlook)
       ? []
       : ['the heartbeats to all followers together exceed their limit']),
-    ...(meets(goal, 'spuriousPerDay', current.outlook)
-      ? []
-      : [
-          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, ${cause})`,
-        ]),
-    ...(ofTraits === undefined ? [] : [whyUnstable(ofTraits, 'the current timeouts')]),
-    ...(deciding === null || ofTraits !== undefined ? [] : [whyUnstable(deciding, 'a smaller change')]),
+    ...(deciding === null ? deposed : [whyUnstable(deciding, subject, goal.spuriousPerDay)]),
   ];
   if (reasons.length > 0)
     return [
       `The ${changed}, because ${inSeries(reasons)}.${lacksHeadroom ? ` The stated stall gets ${SPARE}.` : ''}`,
+      ...(deciding === null ? [] : deposed.map((clause) => `Even apart from that, ${clause}.`)),
     ];
-  if (finding.unlowered !== null && !lacksHeadroom)
+  if (
+    goal.p99DowntimeMs < Infinity &&
+    !lacksHeadroom &&
+    !isSameMinAndHeartbeat(finding.withoutGoal(), recommended)
+  )
     return [`The ${changed} as far as the downtime goal allows.`];
   return [
     lacksHeadroom
       ? `The ${changed}, to survive the stated stall with ${SPARE}.`
       : `The ${changed}, to keep spurious elections below ${threeDigits(goal.spuriousPerDay)} per day.`,
   ];
+}
+
+/** Says why a setting whose own p99 is within the downtime goal is changed for that goal. */
+function whyNotCurrent({ goal, current, recommended, isFragileAt }: Finding): string[] {
+  const { forGoal } = current.outlook;
+  if (forGoal === undefined || recommended === current) return [];
+  if (!meets(goal, 'p99DowntimeMs', current.outlook))
+    return forGoal.writesPerSecond === 0
+      ? []
+      : [
+          `The current timeouts miss the goal ${leaderInWords(forGoal)}: their p99 downtime is then ${duration(forGoal.p99Ms)}.`,
+        ];
+  return isFragileAt(current) && !isFragileAt(recommended)
+    ? [`${rangeInWords(current)} meets the goal, but is fragile: it splits too many votes on a bad day.`]
+    : [];
 }
 
 function whyWidth(finding: Finding): string {
@@ -335,10 +382,9 @@ function whyWidth(finding: Finding): string {
   if (recommended === current && !isSameRange(point, current)) {
     return `The best alternative, ${rangeInWords(point)}, neither lowers p99 downtime by 10%, nor cuts split votes by a third and by two points without prolonging the slowest failovers.`;
   }
-  if (point.maxMs < preferred.maxMs) {
-    const isFragile = finding.isFragileAt(point);
-    return `${rangeInWords(recommended)} is narrowed for the downtime goal${isFragile ? ', and so has less margin on a bad day' : ''}.`;
-  }
+  const isNarrowed = isNarrow(point.minMs, point.maxMs - point.minMs) && goal.p99DowntimeMs < Infinity;
+  if (point.maxMs < preferred.maxMs || (isNarrowed && recommended !== current))
+    return `${rangeInWords(recommended)} is narrowed for the downtime goal${finding.isFragileAt(point) ? '' : ', but is not fragile'}.`;
   const hasNarrow = isNarrow(current.minMs, current.maxMs - current.minMs) && fragileWidthMs() < point.minMs;
   return `Of the ranges that ${hasNarrow ? 'are not fragile' : 'end at twice the minimum or later'}, this is the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime.`;
 }

@@ -19,7 +19,7 @@ import {
   type Timeouts,
 } from '../../../shared/predict/advice';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
-import { curedInstabilities, type FailureCase } from '../../../shared/predict/failureCase';
+import { curedInstabilities, type FailureCase, type Instability } from '../../../shared/predict/failureCase';
 import { isSameSetting } from '../../../shared/predict/sameSetting';
 import { unstatedTraits, type WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
@@ -27,10 +27,12 @@ import { recommendationInWords, tradeOf, type JitteredChoice, type Instabilities
 import { jitterCaveat } from '../rateCaveats';
 import { causesOfElections } from '../removedInputs';
 import { badDayOf, withShownFigures } from '../shownFigures';
-import { modelOf, type ClusterModel } from '../clusterModel';
+import type { ClusterModel } from '../clusterModel';
 import { explorerOf, MEDIUM, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { fixForNoRange, fixForStopgap } from './firstFix';
 import { fragileWidthMs, isFragile } from './fragility';
-import { bestChoice, pointAt, type Choice } from './rangeSearch';
+import { choiceForGoal } from './goalSearch';
+import { pointAt, usualChoice, type Choice } from './rangeSearch';
 import { StabilityRule, usualVoteMs } from './stabilityRule';
 import { splitShare } from './widths';
 
@@ -39,8 +41,7 @@ const BEYOND_DOUBT = 1.5;
 
 /** @param unstated the traits for both values of which timeouts must hold */
 export function ruleFor(question: RangeQuestion, unstated = unstatedTraits(question.cluster)): StabilityRule {
-  const { cluster } = question;
-  return new StabilityRule(modelOf(cluster), goalsInForce(question), timeoutsOf(cluster), unstated);
+  return new StabilityRule(question.cluster, goalsInForce(question), unstated);
 }
 
 /** The outcome of the search, with the search's own figures. */
@@ -63,12 +64,13 @@ export function chooseRange(question: RangeQuestion, size = USUAL_SAMPLE): Chose
   const timeouts = timeoutsOf(cluster);
   if (hasNodeTimeouts(cluster)) throw new LabError('bad-argument', NO_RECOMMENDATION);
   if (cluster.loss > MAX_LOSS) {
-    const reason = `timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`;
+    const reason = `timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss. Fix the network first`;
     throw new LabError('bad-argument', noRange(reason).trade);
   }
   const rule = ruleFor(question);
   const { goal, model } = rule;
-  const choice = bestChoice(rule, size);
+  const hasDowntimeGoal = goal.p99DowntimeMs < Infinity;
+  const choice = (hasDowntimeGoal ? choiceForGoal : usualChoice)(rule, size);
   const isJudgedByCrashes = FAILOVER_GOALS.some((name) => goal[name] < Infinity);
   const current = pointAt(rule, timeouts, isJudgedByCrashes ? size : explorerOf(size));
   const ofCurrent = rule.instabilitiesOf(current);
@@ -81,13 +83,17 @@ export function chooseRange(question: RangeQuestion, size = USUAL_SAMPLE): Chose
   const lacksHeadroom = !rule.hasHeadroom(current) && rule.hasHeadroom(point);
   const left = rule.instabilitiesOf(point);
   const cured = curedInstabilities(ofCurrent, left);
+  const isFragileAt = (at: Timeouts): boolean => isFragile(withTimeouts(cluster, at));
   const isAllowed =
     current.minMs >= rule.shortestMinMs &&
     !lacksHeadroom &&
     cured.length === 0 &&
     !rule.isSteadier(point, current) &&
-    GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
-  const keeps = isAllowed && !isClearlyBetter(point, current, model, size);
+    GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook)) &&
+    !(hasDowntimeGoal && point.feasible && isFragileAt(current) && !isFragileAt(point));
+  // Only a goal that is missed justifies a lower minimum.
+  const isEnough = current.feasible && point.minMs < current.minMs;
+  const keeps = isAllowed && (isEnough || !isClearlyBetter(point, current, model, size));
   if (keeps) return { current, recommended: current, choice, lacksHeadroom, instabilities: ifKept };
   const instabilities = { cured, left, deciding: rule.decidingInstability(point) };
   const feasible = current.feasible && cured.length === 0;
@@ -105,7 +111,14 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
   const { choice, lacksHeadroom, instabilities, ...chosen } = chooseRange(question);
   const limited = { ...size, budgetEvents: undefined };
   const shown = (point: AdvicePoint): AdvicePoint => withShownFigures(point, cluster, limited);
-  const current = withShownFigures(chosen.current, cluster, size);
+  const rule = ruleFor(question);
+  const { goal } = rule;
+  const hardship = instabilities.deciding && plainest(instabilities.deciding, rule);
+  const withHardship = (point: AdvicePoint): AdvicePoint =>
+    hardship === null
+      ? point
+      : { ...point, outlook: { ...point.outlook, spuriousInHardship: rule.perDayIn(hardship, point) } };
+  const current = withHardship(withShownFigures(chosen.current, cluster, size));
   if (choice === null) {
     return {
       current,
@@ -113,6 +126,7 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
       forSplitLimit: null,
       badDay: null,
       hardship: null,
+      firstFix: fixForNoRange(rule),
       withoutTraits: null,
       ...noRange('at every width, more than 1% of simulated crashes elect no leader'),
       warnings: ['No setting meets all goals here.'],
@@ -120,14 +134,16 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
     };
   }
   const keeps = chosen.recommended === chosen.current;
-  const recommended = keeps ? current : shown(chosen.recommended);
+  const recommended = keeps ? current : withHardship(shown(chosen.recommended));
+  const enough = withoutTraits(question, chosen.recommended);
   const found = {
     current,
     recommended,
-    forSplitLimit: choice.forSplitLimit && shown(choice.forSplitLimit),
+    forSplitLimit: choice.forSplitLimit && withHardship(shown(choice.forSplitLimit)),
     badDay: badDayOf(withTimeouts(cluster, recommended), limited),
-    hardship: hardshipOf(instabilities),
-    withoutTraits: withoutTraits(question, chosen.recommended),
+    hardship,
+    firstFix: fixForStopgap(rule, recommended, enough),
+    withoutTraits: enough,
   };
   const isFragileAt = (timeouts: Timeouts): boolean => isFragile(withTimeouts(cluster, timeouts));
   const keepsFragile = keeps && isFragileAt(current);
@@ -135,13 +151,13 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
     ...found,
     fragileWidthMs: () => fragileWidthMs(recommended, cluster),
     isFragileAt,
-    missed: GOAL_NAMES.filter((name) => !meets(goalsInForce(question), name, chosen.recommended.outlook)),
+    missed: GOAL_NAMES.filter((name) => !meets(goal, name, chosen.recommended.outlook)),
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
     widerOnBadDay: keepsFragile ? badDayOf(withTimeouts(cluster, choice.preferred), limited) : null,
     instabilities,
-    unlowered: choice.unlowered ? shown(choice.unlowered) : null,
-    goal: goalsInForce(question),
+    withoutGoal: () => shown(chooseRange(withoutDowntimeGoal(question)).recommended),
+    goal,
     shortestMinMs: usualVoteMs(cluster),
     lacksHeadroom,
     hasBlockingWrites: cluster.blockingWrites === true,
@@ -164,10 +180,16 @@ export function recommendRange(question: RangeQuestion, size?: SampleSize): Reco
 }
 
 /** Returns the failure case to name as the reason for a change. A usual day with an unstated trait is the plainest. */
-function hardshipOf({ cured, deciding }: Instabilities): FailureCase | null {
-  const usual = cured.find(({ kind }) => kind === 'usual-day');
-  if (deciding !== null) return usual ?? cured[0] ?? deciding;
-  return usual ?? (cured[0]?.traits === undefined ? null : cured[0]);
+function plainest(deciding: Instability, rule: StabilityRule): FailureCase {
+  const { traits } = deciding;
+  const usual = { kind: 'usual-day', traits } as const;
+  const spuriousPerDay = traits === undefined ? 0 : (rule.perDayIn(usual, rule.current) ?? 0);
+  const instability: Instability = { ...usual, spuriousPerDay };
+  return spuriousPerDay > rule.goal.spuriousPerDay ? instability : deciding;
+}
+
+function withoutDowntimeGoal(question: RangeQuestion): RangeQuestion {
+  return { ...question, statedGoals: question.statedGoals?.filter((name) => name !== 'p99DowntimeMs') };
 }
 
 /** Returns what the user would be advised after ruling out the unstated traits; null if they change nothing. */
@@ -216,7 +238,7 @@ function isClearlyBetter(point: Timeouts, current: Timeouts, model: ClusterModel
 function noRange(reason: string): Pick<RangeAdvice, 'trade' | 'tradeParts'> {
   return tradeOf({
     lead: 'No range is recommended',
-    effect: `${reason}. Fix the network first`,
+    effect: reason,
     proviso: '',
   });
 }

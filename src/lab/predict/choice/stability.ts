@@ -75,7 +75,7 @@ function isCalmOnUsualDay(cluster: ClusterDescription, rules: ElectionRules): bo
 /** Returns the nearest other minimum and heartbeat that are stable at this width, or at the minimum if that is more. */
 function remedyFor(cluster: ClusterDescription): MinAndHeartbeat | undefined {
   const current = timeoutsOf(cluster);
-  const rule = new StabilityRule(modelOf(cluster), DEFAULT_GOAL, current, unstatedTraits(cluster));
+  const rule = new StabilityRule(cluster, DEFAULT_GOAL, unstatedTraits(cluster));
   const holds = (timing: MinAndHeartbeat): boolean =>
     rule.holds(withWidth(timing, Math.max(timing.minMs, current.maxMs - current.minMs)));
   return rule.timings().find((timing) => !isSameMinAndHeartbeat(timing, current) && holds(timing));

@@ -7,6 +7,7 @@ import { decidingLink } from '../../../shared/delays/places';
 import { scaledDelay } from '../../../shared/delays/scaledDelay';
 import {
   HEADROOM,
+  timeoutsOf,
   type AdviceGoal,
   type MinAndHeartbeat,
   type Timeouts,
@@ -14,8 +15,10 @@ import {
 import type { ClusterDescription } from '../../../shared/predict/description';
 import {
   ACCEPTED_RISKS,
+  covers,
   curedInstabilities,
   type AcceptedRisk,
+  type FailureCase,
   type Instability,
 } from '../../../shared/predict/failureCase';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
@@ -39,6 +42,8 @@ export function usualVoteMs(cluster: ClusterDescription): number {
  * current ones. The search for a range and the remedy of an unstable result both follow it.
  */
 export class StabilityRule {
+  readonly model: ClusterModel;
+  readonly current: Timeouts;
   readonly shortestMinMs: number;
   /** The model with stalls that are longer by `HEADROOM`, or null. Only those that the user stated need headroom. */
   readonly #withHeadroom: ClusterModel | null;
@@ -57,25 +62,24 @@ export class StabilityRule {
 
   /** @param unstated the traits for both values of which the timeouts must hold */
   constructor(
-    readonly model: ClusterModel,
+    readonly cluster: ClusterDescription,
     readonly goal: AdviceGoal,
-    readonly current: Timeouts,
     unstated: readonly TraitKey[],
     wantsHeadroom = true,
   ) {
-    const { cluster } = model;
     const longer = { ...cluster.stalls, duration: scaledDelay(cluster.stalls.duration, HEADROOM) };
     const needsHeadroom = wantsHeadroom && !same(cluster.stalls.duration, ASSUMED_STALLS.duration);
+    this.model = modelOf(cluster);
+    this.current = timeoutsOf(cluster);
     this.shortestMinMs = usualVoteMs(cluster);
     this.#withHeadroom = needsHeadroom ? modelOf({ ...cluster, stalls: longer }) : null;
     this.#strict = { limitPerDay: goal.spuriousPerDay, unstated };
   }
 
   withoutHeadroom(): StabilityRule {
-    const { model, goal, current } = this;
     return this.#withHeadroom === null
       ? this
-      : new StabilityRule(model, goal, current, this.#strict.unstated, false);
+      : new StabilityRule(this.cluster, this.goal, this.#strict.unstated, false);
   }
 
   /** Whether the timeouts keep a leader on a usual day, and in every failure case beyond the accepted risk. */
@@ -119,19 +123,33 @@ export class StabilityRule {
   }
 
   /**
-   * Returns the instability that forced the search on to the chosen minimum and heartbeat: that of the last setting
-   * before them which is stable on a usual day. Null if the usual day alone decided.
+   * Returns the instability that forced the search on to the chosen setting: that of the last one before it which has
+   * any. If the minimum is raised, only lower ones count. Null if the usual day of the nodes as they run decided.
    */
   decidingInstability(chosen: Timeouts): Instability | null {
+    const { current, model, goal } = this;
     const timings = this.timings();
     const at = timings.findIndex((timing) => isSameMinAndHeartbeat(timing, chosen));
     const passed = timings
       .slice(0, Math.max(0, at))
+      .filter(({ minMs }) => minMs < chosen.minMs || minMs === current.minMs)
       .map((timing) => withWidth(timing, chosen.maxMs - chosen.minMs));
-    const last = [this.current, ...passed].findLast(
-      (timeouts) => timeouts.minMs >= this.shortestMinMs && this.#isUsuallyStable(timeouts),
-    );
-    return (last && curedInstabilities(this.instabilitiesOf(last), this.instabilitiesOf(chosen))[0]) ?? null;
+    const left = this.instabilitiesOf(chosen);
+    for (const timeouts of [current, ...passed].reverse()) {
+      const usual = { traits: [], rules: model.rulesAt(timeouts), calmest: this.#demands().calmest };
+      if (timeouts.minMs < this.shortestMinMs) return null;
+      if (excessPerDay(model.spurious(), usual, goal.spuriousPerDay) !== null) return null;
+      const [first] = curedInstabilities(this.instabilitiesOf(timeouts), left);
+      if (first !== undefined) return first;
+    }
+    return null;
+  }
+
+  /** Returns the spurious elections per day in a failure case; null if only replies that come too late speak against it. */
+  perDayIn(failureCase: FailureCase, timeouts: Timeouts): number | null {
+    const perDay = this.model.failureCases().perDayIn(failureCase, this.model.rulesAt(timeouts));
+    const isLate = this.instabilitiesOf(timeouts).some((one) => 'replyMs' in one && covers(one, failureCase));
+    return isLate && perDay <= this.goal.spuriousPerDay ? null : perDay;
   }
 
   /**

@@ -19,17 +19,16 @@ import {
   explorerOf,
   MEDIUM,
   ROUGH,
-  stagesUpTo,
   type SampleSize,
 } from '../failovers/sampleSize';
 
 /** The distance from the lowest p99 at which a width is ruled out, in standard errors. */
-const RULED_OUT = 1.5;
+export const RULED_OUT = 1.5;
 /**
  * Margin added to a p99 downtime before widths are compared, in standard errors. The p99 jumps by a whole timeout once
  * 1% of crashes need another term, and a range must not be chosen because its sample fell just short of that.
  */
-const CAUTION = 1;
+export const CAUTION = 1;
 /** The count of simulated split votes below which the formula's rate serves as a lower bound. */
 const FEW_SPLITS = 20;
 /** A range whose p99 exceeds this many of its maximum timeouts counts as electing no leader. */
@@ -109,12 +108,6 @@ export class Widths {
     return minMs - heartbeatMs + (1 - 0.01 ** (1 / (this.#model.cluster.nodes - 1))) * widthMs;
   }
 
-  /** Whether the p99 downtime is within a limit, with a margin. */
-  isFast(widthMs: number, limitMs: number, size: SampleSize): boolean {
-    const mayBeFast = (stage: SampleSize): boolean => !this.isRuledOut(widthMs, limitMs, stage);
-    return stagesUpTo(size).every(mayBeFast) && this.crashes(widthMs, size).p99Ms(CAUTION) <= limitMs;
-  }
-
   /** Whether at most `share` of crashes have a split vote. */
   splitsAtMost(widthMs: number, share: number, size: SampleSize): boolean {
     const timeouts = withWidth(this.#timing, widthMs);
@@ -162,7 +155,7 @@ export class Widths {
       let [inRow, skipped] = [0, 0];
       for (const widthMs of widths) {
         if (skipped-- > 0 && widthMs !== widths.at(-1)) continue;
-        inRow = this.isRuledOut(widthMs, boundMs, size) ? inRow + 1 : 0;
+        inRow = this.#isRuledOut(widthMs, boundMs, size) ? inRow + 1 : 0;
         if (inRow >= lastSteps) break;
         if (inRow > 0) continue;
         kept.push(widthMs);
@@ -171,11 +164,11 @@ export class Widths {
         if (size === ROUGH && found.crashes <= FEWEST_ELECTIONS) skipped = SKIPPED;
       }
     }
-    return kept.filter((widthMs) => !this.isRuledOut(widthMs, boundMs, size)).sort((a, b) => a - b);
+    return kept.filter((widthMs) => !this.#isRuledOut(widthMs, boundMs, size)).sort((a, b) => a - b);
   }
 
   /** Whether the p99 downtime is clearly above a bound. The worse it is, the fewer crashes that takes. */
-  isRuledOut(widthMs: number, boundMs: number, size: SampleSize): boolean {
+  #isRuledOut(widthMs: number, boundMs: number, size: SampleSize): boolean {
     if (boundMs === Infinity) return false;
     if (this.leastP99Ms(widthMs) > boundMs) return true;
     const sample = this.#model.sampleAt(withWidth(this.#timing, widthMs));

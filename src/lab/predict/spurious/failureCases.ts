@@ -16,6 +16,7 @@ import {
 } from '../../../shared/predict/failureCase';
 import { onBadDay, voteRoundTripMs } from '../../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
+import { rulesWith } from '../electionRules';
 import {
   excessPerDay,
   harshestVariants,
@@ -119,6 +120,13 @@ export class FailureCases {
           .every((one) => deposedLeaders(one, variant, demands) === null),
       )
     );
+  }
+
+  /** Returns the spurious elections per day in a failure case. Of several nodes that may be down, the worst counts. */
+  perDayIn({ traits = [], ...failureCase }: FailureCase, rules: ElectionRules): number {
+    const varied = rulesWith(traits, rules, this.#usual);
+    const alike = this.#casesOf(traits).filter((one) => covers(one.failureCase, failureCase));
+    return Math.max(0, ...alike.map(({ spurious }) => spurious().rate(varied).perDay));
   }
 
   /** The part of `areSurvived` that needs no rate. A wider range does not help with it. */

@@ -4,14 +4,21 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
 import type { VerdictWords } from '../../../shared/pools/rangeVerdictWords';
-import { timeoutsOf, withTimeouts, type Outlook, type Timeouts } from '../../../shared/predict/advice';
+import {
+  timeoutsOf,
+  withTimeouts,
+  type Outlook,
+  type RangeAdvice,
+  type Timeouts,
+} from '../../../shared/predict/advice';
 import { adviceEnvironmentOf } from '../../../shared/predict/adviceEnvironment';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
 import { JITTER } from '../../../shared/predict/caveatWords';
 import { describeCluster } from '../../../shared/predict/description';
 import type { FailureCase } from '../../../shared/predict/failureCase';
+import { firstFixInWords } from '../../../shared/predict/firstFix';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
-import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
+import { isSameMinAndHeartbeat, isSameSetting } from '../../../shared/predict/sameSetting';
 import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
@@ -55,7 +62,7 @@ export async function builtInRecommendation(
   const found = await lab.recommend({ settings, target });
   const { current, recommended, forSplitLimit, warnings, why, hardship, withoutTraits, fragileWidthMs } =
     found;
-  const { lead, effect, proviso } = found.tradeParts;
+  const { lead, proviso } = found.tradeParts;
   const settingsAt = (timeouts: Timeouts) => withTimeouts(settings, timeouts);
   const changesTiming = !isSameMinAndHeartbeat(recommended, current);
   const needsReason = changesTiming || recommended.maxMs - recommended.minMs < fragileWidthMs;
@@ -65,15 +72,32 @@ export async function builtInRecommendation(
     forTarget: forSplitLimit && settingsAt(forSplitLimit),
     fragileWidthMs: fragileWidthMs < recommended.minMs ? fragileWidthMs : Infinity,
     warnings,
-    verdict:
-      changesTiming || recommended.maxMs !== current.maxMs
-        ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
-        : { headline: lead, why: asSentence(effect) },
+    verdict: verdictOf(found),
     isPlainKeep: lead === `Keep ${rangeInWords(current)}`,
     proviso: hardship === null ? proviso : ASSUMED[hardship.kind],
     withoutTraits,
     reason: needsReason && hardship === null ? (why[0] ?? null) : null,
   };
+}
+
+function verdictOf({
+  current,
+  recommended,
+  firstFix,
+  tradeParts: { lead, effect },
+}: RangeAdvice): VerdictWords {
+  const changes = !isSameSetting(recommended, current);
+  if (firstFix !== null) {
+    // The line on the unstated traits has a button that states them.
+    const headline = firstFixInWords({ ...firstFix, traits: [] });
+    return {
+      headline,
+      why: asSentence(changes ? `as a stopgap, ${lead} ${effect} (predicted)` : `${lead}: ${effect}`),
+    };
+  }
+  return changes
+    ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
+    : { headline: lead, why: asSentence(effect) };
 }
 
 /** Requests the advice of `advise --for` for another system, with the live settings as its current configuration. */

@@ -4,7 +4,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs, heartbeatsOnly } from '../../../shared/systems/elections';
 import type { Configuration } from '../../advisor/configuration/readKeys';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from '../../advisor/candidates';
-import { STOPGAP_FACTOR } from '../../advisor/verdict';
+import { STOPGAP_FACTOR } from '../../../shared/results/rangeRule';
 import { loggedTimeoutMs } from '../diagnosis/loggedConfiguration';
 import { survivesPauseMs } from '../../../lab/predict/spurious/stallModel';
 import { greatest } from '../lists';

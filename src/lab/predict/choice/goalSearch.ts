@@ -1,0 +1,193 @@
+import { roundBetween } from '../../../shared/basics/roundNumbers';
+import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
+import { splitFormula } from '../../../shared/cluster/splitProbability';
+import {
+  GOAL_NAMES,
+  meets,
+  room,
+  withTimeouts,
+  type AdvicePoint,
+  type MinAndHeartbeat,
+} from '../../../shared/predict/advice';
+import type { ClusterDescription } from '../../../shared/predict/description';
+import { ACCEPTED_RISKS, type AcceptedRisk } from '../../../shared/predict/failureCase';
+import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
+import { explorerOf, ROUGH, type SampleSize } from '../failovers/sampleSize';
+import { downtimeForGoal, isFast, mayBeFast } from './downtimeGoal';
+import { isFragile } from './fragility';
+import { firstStable, pointAt, usualChoice, widthForSplitLimit, type Choice } from './rangeSearch';
+import type { StabilityRule } from './stabilityRule';
+import { Widths, withWidth } from './widths';
+
+/** This file narrows a range and lowers its minimum until it meets a downtime goal (docs/advisor.md). */
+
+/** A range that splits more votes than this by the formula is slower than a wider one, and costly to simulate. */
+const MOST_SPLITS = 0.5;
+/** The search for the nearest miss ends after this many minimums in a row that come no nearer. */
+const LAST_STEPS = 2;
+
+/** What a range may give up for the goal. */
+interface Concession {
+  readonly acceptedRisk: AcceptedRisk;
+  readonly isFragileAllowed: boolean;
+}
+
+/** The least first. A fragile range fails over slowly on a bad day, but an unstable one loses a healthy leader. */
+const CONCESSIONS = ACCEPTED_RISKS.flatMap((acceptedRisk) =>
+  [false, true].map((isFragileAllowed): Concession => ({ acceptedRisk, isFragileAllowed })),
+);
+
+/**
+ * Returns the timeouts that meet all goals with the least concession and then the highest minimum, or else those that
+ * come nearest. Null if no range elects a leader after 99% of crashes.
+ */
+export function choiceForGoal(rule: StabilityRule, size: SampleSize): Choice | null {
+  const meetsAll = ({ point }: Choice, test: typeof isFast, stage: SampleSize): boolean =>
+    test(withTimeouts(rule.cluster, point), rule.goal.p99DowntimeMs, stage);
+  const explored = usualChoice(rule, explorerOf(size));
+  if (explored === null) return null;
+  const usual = (meetsAll(explored, mayBeFast, explorerOf(size)) && usualChoice(rule, size)) || explored;
+  const isUsualFast = meetsAll(usual, isFast, size);
+  const point = pointAt(rule, usual.point, isUsualFast ? size : explorerOf(size));
+  if (isUsualFast && point.feasible) return { ...usual, point };
+  const lower = roundBetween(rule.shortestMinMs, point.minMs).filter((minMs) => minMs < point.minMs);
+  const minimums = [point.minMs, ...lower.reverse()];
+  for (const concession of CONCESSIONS) {
+    const choice = highestFast(rule, minimums, concession, size);
+    if (choice !== null) return choice;
+  }
+  return nearest(rule, { ...usual, point }, minimums, size);
+}
+
+function highestFast(
+  strict: StabilityRule,
+  minimums: readonly number[],
+  concession: Concession,
+  size: SampleSize,
+): Choice | null {
+  // Headroom yields to a downtime goal, as in the advice for a system.
+  const lenient = strict.withoutHeadroom();
+  for (const minMs of minimums) {
+    for (const rule of new Set([strict, lenient])) {
+      const choice = fastAt(rule, minMs, concession, size);
+      if (choice !== null) return choice;
+    }
+    if (isTooShort(lenient, minMs, concession.acceptedRisk)) break;
+  }
+  return null;
+}
+
+/** Whether a minimum is unstable with every heartbeat, even in a range that is too wide for the downtime goal. */
+function isTooShort(rule: StabilityRule, minMs: number, acceptedRisk: AcceptedRisk): boolean {
+  const widthMs = Math.min(MAX_TIMEOUT_MS - minMs, Math.max(minMs, 2 * rule.goal.p99DowntimeMs));
+  return !rule.timingsAt(minMs).some((timing) => rule.holds(withWidth(timing, widthMs), acceptedRisk));
+}
+
+/** Tries one minimum with its longest heartbeat interval that is stable. A shorter one makes no failover faster. */
+function fastAt(rule: StabilityRule, minMs: number, concession: Concession, size: SampleSize): Choice | null {
+  const limitMs = rule.goal.p99DowntimeMs;
+  for (const timing of rule.timingsAt(minMs)) {
+    const ranges = new Ranges(rule, timing, concession.acceptedRisk);
+    const possible = ranges.widths.all.filter(
+      (ms) => ranges.widths.leastP99Ms(ms) <= limitMs && (splitFormula(ranges.at(ms)) ?? 0) <= MOST_SPLITS,
+    );
+    const widestPossibleMs = possible.at(-1);
+    if (widestPossibleMs === undefined) return null;
+    if (!ranges.holds(widestPossibleMs)) continue;
+    const upToMs = possible.findLast((ms) => mayBeFast(ranges.at(ms), limitMs, explorerOf(size)));
+    if (upToMs === undefined) return null;
+    if (!ranges.holds(upToMs)) continue;
+    const hopeful = possible.filter((ms) => ms <= upToMs);
+    const meetsAll = (ms: number): boolean =>
+      ranges.holds(ms) && isFast(ranges.at(ms), limitMs, size) && ranges.point(ms, size).feasible;
+    if (concession.isFragileAllowed) {
+      const widthMs = hopeful.findLast(meetsAll);
+      return widthMs === undefined ? null : ranges.choice(widthMs, widthMs, size);
+    }
+    const wide = hopeful.filter((ms) => !isNarrow(minMs, ms));
+    const ofWide = isNarrow(rule.current.minMs, rule.current.maxMs - rule.current.minMs)
+      ? null
+      : ranges.best(wide, meetsAll, size);
+    return ofWide ?? ranges.best(ranges.notFragile(hopeful), meetsAll, size);
+  }
+  return null;
+}
+
+/** Returns the choice that misses the goals by least, with no more risk than the usual one, and not fragile. */
+function nearest(rule: StabilityRule, usual: Choice, minimums: readonly number[], size: SampleSize): Choice {
+  const { goal } = rule;
+  const lenient = rule.withoutHeadroom();
+  const acceptedRisk = ACCEPTED_RISKS.find((risk) => lenient.holds(usual.point, risk)) ?? 'nothing';
+  const shortfall = ({ point }: Choice): number =>
+    -Math.min(...GOAL_NAMES.map((name) => room(goal, name, point.outlook)));
+  const at = (minMs: number, stage: SampleSize): Choice | null =>
+    firstStable(lenient, lenient.timingsAt(minMs), stage, acceptedRisk);
+  const end = minimums.findIndex((minMs, i) => i > 0 && isTooShort(lenient, minMs, acceptedRisk));
+  let [best, inRow] = [usual, 0];
+  for (const minMs of minimums.slice(1, end < 0 ? undefined : end).reverse()) {
+    const rough = at(minMs, ROUGH);
+    if (rough !== null && shortfall(rough) < shortfall(best)) [best, inRow] = [rough, 0];
+    else if (best !== usual && ++inRow === LAST_STEPS) break;
+  }
+  const found = best === usual ? usual : (at(best.point.minMs, explorerOf(size)) ?? usual);
+  const ranges = new Ranges(lenient, found.point, acceptedRisk);
+  const widthMs = Number((found.point.maxMs - found.point.minMs).toPrecision(9));
+  const mayNarrow = !meets(goal, 'p99DowntimeMs', found.point.outlook) && goal.splitVotes === Infinity;
+  const narrower = mayNarrow ? ranges.notFragile(ranges.widths.all.filter((ms) => ms <= widthMs)) : [];
+  const choice = ranges.best(narrower, (ms) => ranges.holds(ms), size) ?? found;
+  const point = pointAt(rule, choice.point, size);
+  const forGoal = downtimeForGoal(withTimeouts(rule.cluster, point), size);
+  return { ...choice, point: { ...point, outlook: { ...point.outlook, forGoal } } };
+}
+
+/** The ranges of one minimum timeout and heartbeat interval, by their width. */
+class Ranges {
+  readonly widths: Widths;
+
+  constructor(
+    readonly rule: StabilityRule,
+    readonly timing: MinAndHeartbeat,
+    readonly acceptedRisk: AcceptedRisk,
+  ) {
+    this.widths = new Widths(rule.model, timing);
+  }
+
+  at(widthMs: number): ClusterDescription {
+    return withTimeouts(this.rule.cluster, withWidth(this.timing, widthMs));
+  }
+
+  holds(widthMs: number): boolean {
+    return this.rule.holds(withWidth(this.timing, widthMs), this.acceptedRisk);
+  }
+
+  point(widthMs: number, size: SampleSize): AdvicePoint {
+    return pointAt(this.rule, withWidth(this.timing, widthMs), size);
+  }
+
+  choice(widthMs: number, preferredMs: number, size: SampleSize): Choice {
+    const preferred = this.point(preferredMs, explorerOf(size));
+    return { point: this.point(widthMs, size), preferred, forSplitLimit: null };
+  }
+
+  /** Returns those of some ascending widths that lie above the widest fragile one. */
+  notFragile(widths: readonly number[]): number[] {
+    return widths.slice(widths.findLastIndex((ms) => isFragile(this.at(ms))) + 1);
+  }
+
+  /** Of some ascending widths, returns the acceptable one that is nearest to the choice without a downtime goal. */
+  best(
+    widths: readonly number[],
+    isAcceptable: (widthMs: number) => boolean,
+    size: SampleSize,
+  ): Choice | null {
+    const [fromMs] = widths;
+    if (fromMs === undefined) return null;
+    const contenders = widths.length > 1 ? this.widths.contenders(explorerOf(size), fromMs) : [];
+    const preferredMs = preferredRange(contenders)?.widthMs ?? fromMs;
+    const neededMs = widthForSplitLimit(this.rule, this.widths, preferredMs, size);
+    const widthMs =
+      widths.findLast((ms) => ms <= neededMs && isAcceptable(ms)) ??
+      widths.find((ms) => ms > neededMs && isAcceptable(ms));
+    return widthMs === undefined ? null : this.choice(widthMs, preferredMs, size);
+  }
+}
