@@ -1,7 +1,7 @@
 import type { GoalDowntime } from '../../../shared/predict/advice';
 import { busyAndIdle, type ClusterDescription } from '../../../shared/predict/description';
 import { sampleOf } from '../clusterModel';
-import { explorerOf, stagesUpTo, type SampleSize } from '../failovers/sampleSize';
+import { BEYOND_CHANCE, explorerOf, ROUGH, stagesUpTo, type SampleSize } from '../failovers/sampleSize';
 import { crashesIfAny, goalDowntime } from '../shownFigures';
 import { CAUTION, RULED_OUT } from './widths';
 
@@ -18,7 +18,7 @@ export function mayBeFast(cluster: ClusterDescription, limitMs: number, size: Sa
   return stagesUpTo(size).every((stage) =>
     samples.every((sample) => {
       const { crashes, misses } = sample.screen(stage, { p99DowntimeMs: limitMs, splitVotes: Infinity });
-      return !misses && crashes.p99Ms(-RULED_OUT) <= limitMs;
+      return !misses && crashes.p99Ms(stage === ROUGH ? -BEYOND_CHANCE : -RULED_OUT) <= limitMs;
     }),
   );
 }

@@ -6,7 +6,7 @@ import { MAX_LOSS, withTimeouts, type MinAndHeartbeat } from '../../../shared/pr
 import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';
 import { sampleOf } from '../clusterModel';
-import { stagesUpTo, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { BEYOND_CHANCE, stagesUpTo, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
 
 /** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
 
@@ -50,8 +50,9 @@ function failsOnBadDay(usual: ClusterDescription): boolean {
   if (areEqual && (splitFormula(cluster) ?? 0) > CERTAIN * FRAGILE_SPLITS) return true;
   const sample = sampleOf(cluster);
   const isClear = (size: SampleSize): boolean => {
-    const { low, high } = sample.take(size).splitVotes;
-    return low > FRAGILE_SPLITS || high < FRAGILE_SPLITS;
+    const { split, crashes } = sample.take(size);
+    const expected = FRAGILE_SPLITS * crashes;
+    return Math.abs(split - expected) > BEYOND_CHANCE * Math.sqrt(expected);
   };
   const found = sample.take(stagesUpTo(USUAL_SAMPLE).find(isClear) ?? USUAL_SAMPLE);
   return found.p99Ms() === Infinity || found.split > FRAGILE_SPLITS * found.crashes;
