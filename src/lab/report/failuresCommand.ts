@@ -34,8 +34,8 @@ export function failuresCommand(
   const simulation = simulationOf(cluster, { down, leader, candidateTimeout });
   const environment = { ...simulation.environment, timerNoise, timerQuantumMs, timerPhase };
   const experiment = { ...simulation, environment };
-  // Left out, the write time would be the sweep's own default, and the loss that of a ping file.
-  const isStated = (id: SettingId): boolean => id === 'persist' || (id === 'loss' && lossOf(files) > 0);
+  // Left out, the loss would be that of a ping file.
+  const isStated = (id: SettingId): boolean => id === 'loss' && lossOf(files) > 0;
   const isNeedless: Partial<Record<SettingId, boolean>> = {
     electionTimeout: SETTINGS.electionTimeout.isDefault(experiment),
     heartbeat: cluster.heartbeatMs === defaultHeartbeatMs(experiment),

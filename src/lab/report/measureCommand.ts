@@ -95,11 +95,12 @@ export function flagWords(id: SettingId, experiment: Experiment): string[] {
   return value === 'on' ? [`--${flagOf(id)}`] : [`--${flagOf(id)}`, value];
 }
 
-/** Whether a fast experiment needs a flag of its disk, whose default differs in fast mode. Null for other flags. */
+/** Whether an experiment needs a flag of its disk, whose default depends on the method. Null for other flags. */
 function isDiskStated(id: SettingId, experiment: Experiment): boolean | null {
-  if (experiment.fast !== true) return null;
-  if (id === 'persist') return statedWrite(experiment) !== null;
-  return id === 'durability' ? durabilityOf(experiment) === experiment.cluster.durability : null;
+  const isFast = experiment.fast === true;
+  if (id === 'persist' && (isFast || experiment.engine === 'simulation'))
+    return statedWrite(experiment) !== null;
+  return id === 'durability' && isFast ? durabilityOf(experiment) === experiment.cluster.durability : null;
 }
 
 /** Returns the delays that are too long for a command line, such as a list of thousands of samples. */

@@ -16,7 +16,7 @@ import type { WantedCluster } from '../cluster/wantedCluster';
  */
 export const ASSUMED_WRITE = { kind: 'fixed', ms: 1 } as const satisfies Distribution;
 
-/** Returns the write time that predictions use in place of a flush, or undefined if the nodes do not flush. */
+/** Returns the write time that predictions and simulations use in place of a flush, or undefined if the nodes do not flush. */
 export function assumedWrite({ durability }: CommonSettings): Distribution | undefined {
   return durability === 'fsync' ? ASSUMED_WRITE : undefined;
 }
@@ -45,8 +45,9 @@ export function hasChargedWrites(experiment: Experiment): boolean {
 }
 
 /** Returns the write time that stands in for a flush that an experiment leaves out, or undefined if it leaves out none. */
-function standInWrite({ engine, flush, cluster }: Experiment): Distribution | undefined {
-  return engine === 'simulation' || flush === false ? assumedWrite(cluster) : undefined;
+function standInWrite({ engine, system, flush, cluster }: Experiment): Distribution | undefined {
+  const isSimulated = engine === 'simulation' && system === undefined;
+  return isSimulated || flush === false ? assumedWrite(cluster) : undefined;
 }
 
 /** Whether the lab chose the write time. A user can change it in an exported file, and leave `assumesWrite` there. */
@@ -84,6 +85,20 @@ export function withFlush(
 ): Experiment {
   if (experiment.fast !== true) return experiment;
   return withWrite({ ...experiment, flush: flush && experiment.cluster.durability === 'fsync' }, stated);
+}
+
+/**
+ * Resolves the disk of a new experiment from flags or a file.
+ *
+ * @param flush whether fast mode flushes
+ */
+export function withDefaultDisk(
+  experiment: Experiment,
+  flush: boolean,
+  stated: Distribution | null,
+): Experiment {
+  if (experiment.fast === true) return withFlush(experiment, flush, stated);
+  return stated === null ? withWrite(experiment, null) : experiment;
 }
 
 /** Turns fast mode on, with charged writes, or off. */

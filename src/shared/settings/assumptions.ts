@@ -12,7 +12,7 @@ import { SETTINGS, type SettingId } from './settings';
 
 /**
  * This file words what the first lines of every result name. The write time, PreVote and CheckQuorum are named even at
- * their defaults, because those differ between commands and can change a result severalfold.
+ * their defaults, because they can change a result severalfold.
  */
 
 const FLUSHES = { fsync: 'with fsync', os: 'without fsync', memory: 'to memory' } as const;

@@ -14,7 +14,7 @@ import {
   placesLabel,
 } from '../delays/placesText';
 import { medianOf } from '../delays/delayTail';
-import { durabilityOf, isWriteAssumed, statedWrite, withFlush } from '../experiment/chargedWrites';
+import { durabilityOf, isWriteAssumed, statedWrite, withFlush, withWrite } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { usualSettings } from '../systems/measured';
 import { setting, type ExperimentFrame, type NumberField } from './setting';
@@ -403,10 +403,13 @@ export const CLUSTER_SETTINGS = {
     ...choices(durabilitySchema.options),
     belongsTo: onRealNodes,
     of: durabilityOf,
-    // Fast mode obeys a durability that is given, and keeps its write time.
     apply: (durability, experiment) => {
+      const changed = inCluster(experiment, { durability });
+      if (experiment.engine === 'simulation')
+        return isWriteAssumed(experiment) ? withWrite(changed, null) : changed;
+      // Fast mode obeys a durability that is given, and keeps its write time.
       const write = isWriteAssumed(experiment) ? experiment.environment.persist : statedWrite(experiment);
-      return withFlush(inCluster(experiment, { durability }), true, write);
+      return withFlush(changed, true, write);
     },
   }),
 };

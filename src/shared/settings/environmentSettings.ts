@@ -72,11 +72,6 @@ function diskInWords(experiment: Experiment): string {
     : `disk ${delayInShort(persist)}${isWriteAssumed(experiment) ? ' (assumed)' : ''}`;
 }
 
-/** Whether a write takes what it takes without `--persist`: no time in a simulation, and a flush or its stand-in elsewhere. */
-function isUsualDisk(experiment: Experiment): boolean {
-  return simulated(experiment) ? isNone(experiment.environment.persist) : statedWrite(experiment) === null;
-}
-
 export const ENVIRONMENT_SETTINGS = {
   persist: setting('persist', {
     label: 'Durable write',
@@ -84,7 +79,7 @@ export const ENVIRONMENT_SETTINGS = {
       'Duration of a durable write, which precedes each vote request and reply. On real nodes this is a minimum: a slow disk takes longer.',
     path: 'environment.persist',
     phrase: diskInWords,
-    isUsual: isUsualDisk,
+    isUsual: (experiment) => statedWrite(experiment) === null,
     flag: { group: 'Disk and timing', takes: 'delay' },
     given: true,
     example: '0..10/2',

@@ -2,6 +2,7 @@ import { serverIds, type NodeId } from '../basics/ids';
 import { hasClients } from '../cluster/load';
 import { usesWriteRate } from '../cluster/settings';
 import { hasLatencyLink } from '../delays/places';
+import { statedWrite } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { SETTINGS, type SettingId } from './settings';
@@ -56,7 +57,8 @@ const RULES: readonly Rule[] = [
   ],
   [
     ['durability'],
-    (experiment) => experiment.engine === 'simulation' && isUnscheduled(experiment),
+    (experiment) =>
+      experiment.engine === 'simulation' && isUnscheduled(experiment) && statedWrite(experiment) !== null,
     (name) => `a simulated write takes the time of ${name('persist')}`,
   ],
   [

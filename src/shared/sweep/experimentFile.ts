@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { LabError } from '../basics/errors';
 import { shortened } from '../basics/issues';
 import { isRecord } from '../basics/isRecord';
-import { statedWrite, withFlush } from '../experiment/chargedWrites';
+import { statedWrite, withDefaultDisk } from '../experiment/chargedWrites';
 import { keepAsTyped, readYaml } from '../files/yamlText';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { FAILURE_TRIALS } from '../experiment/failureTrials';
@@ -71,7 +71,7 @@ export function parseExperiment(text: string, name: string, trials?: number, rea
     return isRecord(fields) ? { trials, ...fields } : fields;
   };
   const load = (given: unknown): unknown => withFilesRead(given, read);
-  const parsed = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, load, complete }), written);
+  const parsed = withWrittenDisk(parseFile(text, name, { ...EXPERIMENT, load, complete }), written);
   const experiment = states(written, 'heartbeat') ? parsed : withDefaultHeartbeat(parsed);
   return states(written, 'trialCap') ? experiment : withDefaultCap(experiment);
 }
@@ -99,21 +99,27 @@ export function parseSweep(
   };
   const load = (given: unknown): unknown => withFilesRead(given, read);
   const parsed = parseFile(text, name, { ...SWEEP, load, complete });
-  const sweep = states(base, 'trialCap') ? parsed : withDefaultCapOfCells(parsed);
-  const isVaried = sweep.axes.some(({ parameter }) => parameter === 'durability');
-  if ((later.fast ?? sweep.base.fast) !== true || sweep.base.system !== undefined) return sweep;
-  const fast: Experiment = { ...sweep.base, fast: true };
-  return { ...sweep, base: withDefaultDisk(fast, base, isVaried || later.durability !== undefined) };
+  const isVaried = parsed.axes.some(({ parameter }) => parameter === 'durability');
+  const isFast = later.fast === true && parsed.base.system === undefined;
+  const given: Experiment = isFast ? { ...parsed.base, fast: true } : parsed.base;
+  const sweep = { ...parsed, base: withWrittenDisk(given, base, isVaried || later.durability !== undefined) };
+  return states(base, 'trialCap') ? sweep : withDefaultCapOfCells(sweep);
 }
 
 /**
- * Resolves the disk of a fast experiment. Without `flush`, it flushes only if it is given a durability.
+ * Resolves the disk of a file's experiment. Without `flush`, fast mode flushes only if it is given a durability.
+ *
  * @param written the file's raw fields
+ * @param isDurabilityGiven whether an axis or a flag will replace the file's durability
  */
-function withDefaultDisk(experiment: Experiment, written: unknown, isDurabilityGiven = false): Experiment {
-  const { flush = isDurabilityGiven || states(written, 'durability') } = experiment;
-  const isWriteStated = states(written, 'persist');
-  return withFlush(experiment, flush, isWriteStated ? statedWrite({ ...experiment, flush }) : null);
+function withWrittenDisk(parsed: Experiment, written: unknown, isDurabilityGiven = false): Experiment {
+  const { flush = isDurabilityGiven || states(written, 'durability') } = parsed;
+  const isWriteStated = states(written, 'persist') || parsed.assumesWrite === false;
+  const stated = isWriteStated ? statedWrite(parsed.fast === true ? { ...parsed, flush } : parsed) : null;
+  // Another durability can remove an assumed write time, but adds none.
+  const isReplaced = isDurabilityGiven && parsed.engine === 'simulation';
+  const cluster = isReplaced ? { ...parsed.cluster, durability: 'fsync' as const } : parsed.cluster;
+  return withDefaultDisk({ ...parsed, cluster }, flush, stated);
 }
 
 /** @param written the raw fields of an experiment file, or of a sweep file's `base` */

@@ -3,7 +3,6 @@ import { nodeTimeoutsInShort } from '../cluster/nodeTimeouts';
 import { withheldVotesWarning } from '../cluster/withheldVotes';
 import type { Experiment } from '../experiment/experiment';
 import { settingsOf } from '../experiment/liveSettings';
-import { defaultCapMs } from '../experiment/trialCap';
 import { SETTING_IDS, SETTINGS, type SettingId } from '../settings/settings';
 import { quotedLabel, unusedInWords } from '../settings/unused';
 import { leftOutFailures } from './failureAxis';
@@ -29,7 +28,7 @@ export function remarksOnSettings(
     return listed !== 'never' && !omitted.includes(id) && !decides.some((what) => varied.has(what));
   });
   const isChosen = (id: SettingId): boolean =>
-    !SETTINGS[id].isDefault(base) && (id !== 'trialCap' || base.trialCapMs !== defaultCapMs(base));
+    !SETTINGS[id].isDefault(base) && SETTINGS[id].isUsual?.(base) !== true;
   return [
     ...leftOutFailures(sweep),
     withheldRemark(experiments),

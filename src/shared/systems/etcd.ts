@@ -236,9 +236,6 @@ export const etcd = defineSystem({
 });
 
 export const ETCD_IN_LAB: LabProfile = {
-  // Released experiment files rely on PreVote being off.
-  defaults: `# etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)}`,
-  preVoteNote: `PreVote is off, as in etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)}. Since ${formatVersion(PRE_VOTE_DEFAULT_SINCE)} it is on by default: add --pre-vote to match.`,
   text: ({ heartbeatMs, electionTimeoutMinMs, preVote }) =>
     `--heartbeat-interval=${heartbeatMs} --election-timeout=${electionTimeoutMinMs} --pre-vote=${preVote}`,
   loadPerSecond: 50,

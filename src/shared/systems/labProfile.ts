@@ -2,10 +2,6 @@ import type { CommonSettings } from '../cluster/settings';
 
 /** How the lab runs a third-party system's servers. Flags, files, sweeps and the UI are validated against it. */
 export interface LabProfile {
-  /** The configuration text that the lab starts from. Empty means the system's current defaults. */
-  readonly defaults: string;
-  /** Note shown if the user leaves PreVote unset and the lab's default differs from that of current releases. */
-  readonly preVoteNote?: string;
   /** Formats the lab's cluster settings in the system's own configuration syntax. */
   readonly text: (settings: CommonSettings) => string;
   /** Commands per second unless the user chooses a load. */

@@ -29,8 +29,9 @@ export const LAB_PROFILES: Readonly<Record<MeasuredSystem, LabProfile>> = {
 /** The default size of another system's cluster. */
 export const SYSTEM_NODES = 3;
 
+/** Returns the settings of a system's current version with an empty configuration. */
 export function usualSettings(system: MeasuredSystem): CommonSettings {
-  return settingsWith(system, required(SYSTEMS[system].read(LAB_PROFILES[system].defaults)));
+  return settingsWith(system, required(SYSTEMS[system].read('')));
 }
 
 /** Returns a measured system's default cluster settings, with the timing taken from the given election rules. */

@@ -58,7 +58,6 @@ const NO_KEY = 'NATS has no setting for this.';
 const STREAMS = 'NATS streams have their own leaders.';
 
 export const NATS_IN_LAB: LabProfile = {
-  defaults: '',
   text: () => '',
   loadPerSecond: 0,
   fixed: {

@@ -88,7 +88,6 @@ export const ovsdb = defineSystem<OvsdbKeys>({
 });
 
 export const OVSDB_IN_LAB: LabProfile = {
-  defaults: '',
   text: ({ electionTimeoutMinMs }) => `election-timer=${electionTimeoutMinMs}`,
   loadPerSecond: 10,
   writesOneByOne: true,

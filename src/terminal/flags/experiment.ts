@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
-import { withFast, withFlush } from '../../shared/experiment/chargedWrites';
+import { withDefaultDisk, withFast } from '../../shared/experiment/chargedWrites';
 import { baseExperimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { FAILURE_TRIALS, withFailureDefaults } from '../../shared/experiment/failureTrials';
 import { engineSchema, MAX_SEED, MAX_TRIALS } from '../../shared/experiment/fields';
@@ -16,7 +16,7 @@ import { withDefaultCap } from '../../shared/experiment/trialCap';
 import { SETTING_IDS, SETTINGS } from '../../shared/settings/settings';
 import { overruledSettings } from '../../shared/settings/overruled';
 import { systemIdSchema } from '../../shared/systems';
-import { LAB_PROFILES, systemSetting } from '../../shared/systems/measured';
+import { systemSetting } from '../../shared/systems/measured';
 import { whyNotSetAt } from '../../shared/systems/support';
 import {
   choice,
@@ -31,7 +31,6 @@ import {
   type Values,
 } from '../commandLine/flag';
 import { typedName } from '../commandLine/words';
-import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { builtInWords, whyNoMemberTimeouts } from './memberTimeouts';
 import { precision, within } from './precision';
@@ -180,7 +179,7 @@ export function baseOf(
   requireTaken(settings, given, parsed.data);
   const isFlushChosen = flags.durability !== undefined || isDurabilityVaried;
   const write = flags.persist === undefined ? null : parsed.data.environment.persist;
-  const experiment = withFlush(withFileRates(parsed.data, filesWithRates(flags)), isFlushChosen, write);
+  const experiment = withDefaultDisk(withFileRates(parsed.data, filesWithRates(flags)), isFlushChosen, write);
   return flags.trialCap === undefined ? withDefaultCap(experiment) : experiment;
 }
 
@@ -203,15 +202,6 @@ export function overridden(
   if (!parsed.success) throw refusal(parsed.error.issues, given);
   requireTaken(settings, given, parsed.data);
   return parsed.data;
-}
-
-/** Prints a note if Raft Lab's PreVote default for a system differs from that of the system's current release. */
-export function noteDefaults({
-  system,
-  preVote,
-}: Pick<Values<typeof CELL_FLAGS>, 'system' | 'preVote'>): void {
-  const text = system === undefined ? undefined : LAB_PROFILES[system].preVoteNote;
-  if (text !== undefined && preVote === undefined) note(text);
 }
 
 /** @throws LabError `bad-argument` if the measured system would override the value of a given flag */

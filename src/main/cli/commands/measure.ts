@@ -12,7 +12,6 @@ import type { Experiment } from '../../../shared/experiment/experiment';
 import { settingsOf } from '../../../shared/experiment/liveSettings';
 import { withStretch } from '../../../shared/experiment/stretching';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
-import { instantWritesRemark } from '../printed/instantWrites';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
@@ -24,7 +23,7 @@ import { defaultRunsFolder, writableFolder } from '../../../service/folders';
 import { VERSION } from '../../../service/version';
 import { command, nothing } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
-import { EXPERIMENT_FLAGS, experimentOf, noteDefaults } from '../../../terminal/flags/experiment';
+import { EXPERIMENT_FLAGS, experimentOf } from '../../../terminal/flags/experiment';
 import { binary, failIf, json, out, requireSystemFor, strict } from '../../../terminal/flags/output';
 import { requireMeetable, target } from '../../../terminal/flags/target';
 import { notePingFiles } from '../../../terminal/flags/pingFiles';
@@ -63,8 +62,7 @@ export const measure = command({
     const experiment = experimentOf({ ...flags, trials: flags.trials ?? defaultTrialsFor(flags.target) });
     reportUnusedFlags(flags, [experiment]);
     notePingFiles(filesOfFlags(flags), [experiment]);
-    noteDefaults(flags);
-    return measureAndPrint(experiment, flags, context, flags.persist !== undefined);
+    return measureAndPrint(experiment, flags, context);
   },
 });
 
@@ -78,7 +76,6 @@ export async function measureAndPrint(
   wanted: Experiment,
   flags: Values<typeof RESULT_FLAGS>,
   context: CliContext,
-  isWriteStated: boolean,
 ): Promise<number> {
   const { json: asJson, out: folder, binary: program, failIf: limits, target: rate } = flags;
   const experiment = withStretch(wanted);
@@ -147,7 +144,6 @@ export async function measureAndPrint(
       (summary.unfinished ?? 0) > 0 && !asJson
         ? null
         : await agreementOfRun({ experiment, trials, summary }, computePrediction);
-    const onWrites = isWriteStated ? null : instantWritesRemark([experiment]);
     const caveats = stop.signal.aborted ? {} : runCaveatsIn(experiment);
     if (asJson) {
       const compared = agreement === null ? {} : { agreement: agreementAsJson(agreement, experiment) };
@@ -169,9 +165,9 @@ export async function measureAndPrint(
       const imprecise = missedPrecisionInWords(experiment.precision, summary);
       const unknown = unknownOutcomesInWords(summary.splitVoteRate);
       const others = [...caveatsInWords(caveats, experiment.cluster), ...stallRemarks([experiment])];
-      for (const remark of [imprecise, unknown, onWrites, ...others]) if (remark !== null) note(remark);
+      for (const remark of [imprecise, unknown, ...others]) if (remark !== null) note(remark);
     } else {
-      print(summaryAsText(summary, experiment, agreement, decision, onWrites, caveats));
+      print(summaryAsText(summary, experiment, agreement, decision, caveats));
     }
     if (stop.signal.aborted) {
       const atMost = rate === undefined && experiment.precision === null ? '' : 'at most ';

@@ -40,7 +40,7 @@ import {
   type Values,
 } from '../../../terminal/commandLine/flag';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
-import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
+import { CELL_FLAGS, clusterOf, experimentOf, seed } from '../../../terminal/flags/experiment';
 import { withFileRates } from '../../../terminal/flags/fileRates';
 import { json } from '../../../terminal/flags/output';
 import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
@@ -126,7 +126,6 @@ export const predict = command({
     const cluster = describeFlags(flags, settings, id);
     requireEnoughNodes('leader-crash', cluster.nodes, cluster.nodes - cluster.down.length);
     const question = { cluster, elections: trials, seed: flags.seed };
-    noteDefaults({ ...flags, system: cluster.system });
     const predictionOf = (asked: PredictQuestion, budgetEvents?: number): Prediction =>
       id === undefined || modelled === null
         ? computePrediction(asked, null, budgetEvents)

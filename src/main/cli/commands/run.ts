@@ -18,6 +18,6 @@ export const run = command({
     const written = withFileRates(parsed, files);
     const experiment = statesSetting(text, path, 'loss') ? written : withFileLoss(written, files);
     notePingFiles(files, [experiment]);
-    return measureAndPrint(experiment, flags, context, statesSetting(text, path, 'persist'));
+    return measureAndPrint(experiment, flags, context);
   },
 });

@@ -10,7 +10,6 @@ import { sweepCaveats } from '../../../lab/sweep/sweepCaveats';
 import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { sweepWithFileRates } from '../../../terminal/flags/fileRates';
-import { instantWritesRemark } from '../printed/instantWrites';
 import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
 import { withDelayLabels } from '../../../shared/delays/distribution';
@@ -94,19 +93,9 @@ export const sweep = command({
     try {
       const source = file === null ? null : { path: file, text: readTextFile(file, 'experiment') };
       log = await openSweep(source, flags, typed, membersOf);
-      // A stored sweep does not record whether its write time of 0 was chosen.
-      const mayBeChosen =
-        flags.resume !== undefined ||
-        flags.persist !== undefined ||
-        (source !== null && statesSetting(source.text, source.path, 'persist'));
       const flagged = SETTING_IDS.filter((id) => typed.includes(id));
       for (const remark of remarksOnSettings(log.sweep, typedName, flagged)) note(remark);
-      return await runAndPrint(
-        log,
-        flags.json,
-        queue?.run ?? runHere(membersOf),
-        mayBeChosen ? null : remarkOnWrites(log),
-      );
+      return await runAndPrint(log, flags.json, queue?.run ?? runHere(membersOf));
     } finally {
       await log?.close();
       queue?.close();
@@ -128,17 +117,7 @@ function runHere(membersOf: (sweep: Sweep) => Promise<Members>): RunSweep {
   };
 }
 
-function remarkOnWrites(log: SweepLog): string | null {
-  if (log.sweep.axes.some(({ parameter }) => parameter === 'persist')) return null;
-  return instantWritesRemark(log.data.cells.map(({ cell }) => log.experimentOf(cell)));
-}
-
-async function runAndPrint(
-  log: SweepLog,
-  asJson: boolean,
-  run: RunSweep,
-  onWrites: string | null,
-): Promise<number> {
+async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promise<number> {
   const stop = new AbortController();
   const takeOff = onInterrupt(() => {
     stop.abort();
@@ -157,12 +136,12 @@ async function runAndPrint(
   try {
     await run(log, { signal: stop.signal, say });
     display.end();
-    print(report(log, asJson, onWrites));
+    print(report(log, asJson));
     // Piped output leaves out the folder, so it is reported on stderr.
     if (!asJson && !process.stdout.isTTY) note(`Saved to ${log.folder}`);
     for (const sentence of [...skippedInSweep(log.data.cells), ...remarksOnSweep(log.data)]) note(sentence);
-    for (const sentence of [unknownOutcomesInSweep(log.data.cells), asJson ? onWrites : null])
-      if (sentence !== null) note(sentence);
+    const unknown = unknownOutcomesInSweep(log.data.cells);
+    if (unknown !== null) note(unknown);
     noteMissedPrecision(log.data);
     for (const sentence of log.isComplete ? sweepCaveats(log.data) : []) note(sentence);
     if (log.isComplete) return exitCodeOf(log);
@@ -264,10 +243,10 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
     : withDefaultCapOfCells(wanted);
 }
 
-function report(log: SweepLog, asJson: boolean, onWrites: string | null): string {
+function report(log: SweepLog, asJson: boolean): string {
   if (asJson) return sweepAsJson(log.data, log.folder);
   const { isTTY, columns } = process.stdout;
   const failures = sweepAsFailures(log.data, isTTY ? log.folder : null, isTTY ? columns : undefined);
   if (failures !== null) return failures;
-  return isTTY ? sweepAsMap(log.data, log.folder, columns, onWrites) : sweepAsLines(log.data, onWrites);
+  return isTTY ? sweepAsMap(log.data, log.folder, columns) : sweepAsLines(log.data);
 }

@@ -110,20 +110,18 @@ function howToDecide(splitVotes: Proportion, rate: number): string {
     : `At this rate, a verdict takes about ${count(needed)} trials.`;
 }
 
-/** Formats a run summary for the terminal, with the comparison to the prediction, target verdict and remark if given. */
+/** Formats a run summary for the terminal, with the comparison to the prediction and the target verdict if given. */
 export function summaryAsText(
   summary: RunSummary,
   experiment: Experiment,
   agreement: RunAgreement | null = null,
   decision: Decision | null = null,
-  remark: string | null = null,
   caveats: RunCaveats = {},
 ): string {
   return blocksAsText([
     violationBlocks(summary),
     lead({ text: trialsInWords(experiment.kind, summary.trials), detail: settingsLine(experiment, summary) }),
     runBlocks({ experiment, summary, agreement, caveats }),
-    text(remark, 'warn'),
     decision && text(decision.inWords, VERDICT_TONES[decision.verdict]),
     text(summary.runFolder && `Saved to ${summary.runFolder}`),
   ]);

@@ -94,12 +94,8 @@ export function sweepAsJson(data: SweepData, folder: string): string {
   return JSON.stringify(machines === undefined ? whole : { ...whole, machines }, null, 2);
 }
 
-/**
- * Formats a sweep for piped output: its settings after `#`, one line per cell, then a comparison of any machines.
- *
- * @param onWrites the remark on instant writes, or null
- */
-export function sweepAsLines(data: SweepData, onWrites: string | null = null): string {
+/** Formats a sweep for piped output: its settings after `#`, one line per cell, then a comparison of any machines. */
+export function sweepAsLines(data: SweepData): string {
   const { sweep, cells, machines = [] } = data;
   const badDays = badDaysOf(data);
   const marks = new Map(
@@ -117,7 +113,6 @@ export function sweepAsLines(data: SweepData, onWrites: string | null = null): s
     ...(hasNone
       ? [`# No range is recommended: ${whyNonePreferred(sweep, cells)}`]
       : gapsInWords(sweep, cells).map((gap) => `# ${gap}`)),
-    ...(onWrites === null ? [] : [`# ${onWrites}`]),
     ...machinesInWords(machines),
   ].join('\n');
 }
@@ -170,12 +165,7 @@ export function sweepAsFailures(data: SweepData, folder: string | null, columns?
   return blocksAsText(blocks, columns);
 }
 
-export function sweepAsMap(
-  data: SweepData,
-  folder: string,
-  columns: number,
-  onWrites: string | null = null,
-): string {
+export function sweepAsMap(data: SweepData, folder: string, columns: number): string {
   const { sweep, cells, trialsDone, machines = [] } = data;
   const [rows, ...others] = sweep.axes;
   const across = others.at(-1);
@@ -190,7 +180,7 @@ export function sweepAsMap(
     kneeSections(data),
     winnersSection(data),
     failedCellBlocks(data),
-    text([onWrites, ...machinesInWords(machines), `Saved to ${folder}`]),
+    text([...machinesInWords(machines), `Saved to ${folder}`]),
   ];
   return blocksAsText(blocks, columns);
 }

@@ -37,7 +37,9 @@ function readable(base: Experiment): object {
   const stated = {
     ...withShortDelays(environment),
     // Without a flush, an omitted write time is the assumed one.
-    ...(base.flush === false && { persist: formatDistribution(environment.persist) }),
+    ...((base.flush === false || engine === 'simulation') && {
+      persist: formatDistribution(environment.persist),
+    }),
   };
   return {
     ...(base.kind === 'leader-crash' ? {} : { kind: base.kind }),

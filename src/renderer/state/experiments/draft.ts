@@ -33,7 +33,7 @@ import { closedLoad, hasClients, loadOf, NO_LOAD, openLoad } from '../../../shar
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../../shared/systems/measured';
 import { exampleFor, supportedKinds, supports } from './systemSupport';
-import { isWriteAssumed, withFast, withWrite } from '../../../shared/experiment/chargedWrites';
+import { statedWrite, withFast, withWrite } from '../../../shared/experiment/chargedWrites';
 
 export interface AxisDraft {
   /** Identifier of the axis, unique within the form and stable across edits. */
@@ -305,13 +305,13 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   const keepsFailure = failure !== undefined && kind === 'workload';
   let base = SETTINGS.kind.apply(kind, { ...plain, engine, ...(keepsFailure && { failure }) });
   if (base.fast === true && whyNotFast(base) !== null) base = withFast(base, false);
-  if (isWriteAssumed(base)) base = withWrite(base, null);
   for (const id of SETTING_IDS) {
     const { belongsTo, read, apply } = SETTINGS[id];
     // `outage` and `observe` are skipped because applying the kind has already set them.
     if (id === 'outage' || id === 'observe' || belongsTo(base)) continue;
     base = apply(read(DEFAULTS), base);
   }
+  if (statedWrite(draft.base) === null) base = withWrite(base, null);
   base = withNeededClients(base);
   const free = new Set(freeParameters({ ...draft, base, axes: [] }));
   const axes = draft.axes.filter(
@@ -381,7 +381,7 @@ export function withSystem(draft: SweepDraft, system: MeasuredSystem | undefined
     ),
   };
   const framed = withFrame(
-    { ...draft, base },
+    { ...draft, base: withWrite(base, null) },
     {
       engine: system === undefined ? engine : 'processes',
       kind: supportedKinds(system).includes(kind) ? kind : DEFAULTS.kind,
