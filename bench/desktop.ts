@@ -2,7 +2,6 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mean } from 'simple-statistics';
-import { ASSUMED_WRITE } from '../src/shared/experiment/chargedWrites';
 import { MAX_TRIALS } from '../src/shared/experiment/fields';
 import { buildBaseline } from './commandCost';
 import { biasOf } from './fastBias';
@@ -104,7 +103,7 @@ async function memory(baseline: string, folder: string): Promise<Figure[]> {
 async function bias(baseline: string, folder: string): Promise<Figure[]> {
   const [cluster] = SETTINGS;
   const plan = { cluster, trials: TRIALS.measured };
-  const simulation = `--engine simulation --persist ${ASSUMED_WRITE.ms} --trials ${TRIALS.simulated}`;
+  const simulation = `--engine simulation --trials ${TRIALS.simulated}`;
   const model = await measureCommand(
     ROOT,
     `${flagsOf(cluster)} ${LIVE_LOAD} ${simulation}`,

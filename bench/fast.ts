@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { ASSUMED_WRITE } from '../src/shared/experiment/chargedWrites';
 import { buildBaseline, hasBaseline } from './commandCost';
 import { biasOf } from './fastBias';
 import { atLeast, atMost, told, type Figure } from './figure';
@@ -68,7 +67,7 @@ export function fast(): Promise<Figure[]> {
     tell(`${long}, 3 minutes`, await timed(ROOT, long, { stopAfterMs: 6 * USUAL_MS }));
 
     const three = `--nodes 3 ${LAN}`;
-    const simulated = `${three} --engine simulation --persist ${ASSUMED_WRITE.ms} --trials 200000`;
+    const simulated = `${three} --engine simulation --trials 200000`;
     const model = await measureCommand(ROOT, simulated, runs);
     const real = tell(
       `${three}, long run`,

@@ -2,7 +2,6 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { loadTrials } from '../src/lab/runs/library';
-import { ASSUMED_WRITE } from '../src/shared/experiment/chargedWrites';
 import { SETTINGS } from './fastAgainstKill';
 import { atMost, quantile, told, type Figure } from './figure';
 import { ROOT } from './lab';
@@ -19,9 +18,7 @@ export async function fastBias(): Promise<Figure[]> {
   const figures: Figure[] = [];
   try {
     for (const [at, { flags }] of SETTINGS.entries()) {
-      const model = await measure(
-        `${flags} --engine simulation --persist ${ASSUMED_WRITE.ms} --trials ${TRIALS.simulated}`,
-      );
+      const model = await measure(`${flags} --engine simulation --trials ${TRIALS.simulated}`);
       const real = await measure(`${flags} --fast --trials ${TRIALS.measured}`);
       figures.push(
         told(`${flags}: simulated`, inWords(model)),

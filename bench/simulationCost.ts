@@ -5,7 +5,8 @@ import { BASELINE, buildBaseline, hasBaseline, medianRatios, usageOf } from './c
 import { atMost, told, type Figure } from './figure';
 import { ROOT } from './lab';
 
-const MEASURE = ['measure', '--engine', 'simulation', '--latency', '15', '--trials', '200000'];
+/** States the write time, whose default differs in the baseline. */
+const MEASURE = 'measure --engine simulation --latency 15 --persist 0 --trials 200000'.split(' ');
 
 export async function simulationCost(): Promise<Figure[]> {
   return [...(await againstBaseline()), await predictionUnderLoad()];

@@ -1,4 +1,4 @@
-# etcd 3.4 with its defaults. Its elections are also predicted: see docs/real-systems.md.
+# etcd 3.4 with its defaults, which lack PreVote. Its elections are also predicted: see docs/real-systems.md.
 system: etcd
 name: etcd-defaults
 trials: 1000
@@ -7,4 +7,5 @@ cluster:
   nodes: 3
   heartbeatMs: 100
   electionTimeout: 1000
+  preVote: false
   clientLoadPerSecond: 10

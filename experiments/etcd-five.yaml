@@ -8,4 +8,5 @@ cluster:
   heartbeatMs: 20
   electionTimeout: 200
   latency: 5
+  preVote: false
   clientLoadPerSecond: 0

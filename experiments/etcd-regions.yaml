@@ -8,4 +8,5 @@ cluster:
   heartbeatMs: 30
   electionTimeout: 240
   latency: 15
+  preVote: false
   clientLoadPerSecond: 0

@@ -8,4 +8,5 @@ cluster:
   heartbeatMs: 25
   electionTimeout: 350
   latency: lognormal:3:0.4
+  preVote: false
   clientLoadPerSecond: 10

@@ -15,6 +15,8 @@ export interface SystemAdapter {
   readonly versionFlag: string;
   /** Extracts the version from the program's output, or returns null if the output is from another program. */
   readonly versionIn: (answer: string) => string | null;
+  /** Completes the message "… is etcd 3.3.27, which " for a version that `launch` cannot start. Null for others. */
+  readonly lackOf?: (version: string) => string | null;
   /** Returns a member's command-line arguments, after writing any files that it needs to its existing folder. */
   readonly launch: (member: MemberSetup) => readonly string[] | Promise<readonly string[]>;
   /** Finishes setup after a member's process has started. A rejection kills the member. `ended` aborts on exit. */

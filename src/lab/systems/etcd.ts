@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import { PRE_VOTE_FLAG_SINCE } from '../../shared/systems/etcd';
+import { formatVersion, isBefore } from '../../shared/systems/version';
 import { addressOf, type MemberSetup, type SystemAdapter } from './adapter';
 import { etcdLogReader } from './etcdLog';
 import { requestOfEtcd } from './etcdClient';
@@ -15,6 +17,12 @@ export const etcd: SystemAdapter = {
     'install it (Debian and Ubuntu: apt-get install etcd-server; macOS: brew install etcd; others: github.com/etcd-io/etcd/releases)',
   versionFlag: '--version',
   versionIn: (answer) => /etcd Version: (\S+)/.exec(answer)?.[1] ?? null,
+  lackOf(version) {
+    const [major = NaN, minor = NaN] = version.split('.').map(Number);
+    return isBefore([major, minor], PRE_VOTE_FLAG_SINCE)
+      ? `has no --pre-vote flag: install etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)} or later`
+      : null;
+  },
   launch(member) {
     const { id, servers, folder, clientPort, peerPort, timing } = member;
     const clientUrl = `http://127.0.0.1:${clientPort}`;

@@ -23,7 +23,7 @@ const MAC_FOLDERS = ['/opt/homebrew/bin', '/opt/homebrew/sbin', '/usr/local/bin'
  *
  * @param given explicit path; by default, the PATH and the usual install folders are searched
  * @param howToGivePath advice that completes the error message "install it, or …"
- * @throws LabError `unsupported` with installation advice if the program is not found
+ * @throws LabError `unsupported` with installation advice if the program is not found or is too old
  */
 export async function findProgram(
   adapter: SystemAdapter,
@@ -33,7 +33,14 @@ export async function findProgram(
   const { program, howToGet } = adapter;
   const wanted = given === undefined ? undefined : resolve(given);
   for (const path of candidatePaths(program, wanted, process.platform, process.env['PATH'] ?? '')) {
-    if (await isExecutableFile(path)) return { path, version: await versionOf(adapter, path) };
+    if (!(await isExecutableFile(path))) continue;
+    const version = await versionOf(adapter, path);
+    const lack = adapter.lackOf?.(version) ?? null;
+    if (lack === null) return { path, version };
+    throw new LabError(
+      'unsupported',
+      `${path} is ${adapter.name} ${version}, which ${lack}, or ${howToGivePath}.`,
+    );
   }
   const problem =
     wanted === undefined ? `${program} was not found on the PATH` : `There is no program ${wanted}`;

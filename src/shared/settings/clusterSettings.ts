@@ -405,11 +405,14 @@ export const CLUSTER_SETTINGS = {
     of: durabilityOf,
     apply: (durability, experiment) => {
       const changed = inCluster(experiment, { durability });
-      if (experiment.engine === 'simulation')
-        return isWriteAssumed(experiment) ? withWrite(changed, null) : changed;
+      const { engine, cluster, environment } = experiment;
+      const isAssumed = isWriteAssumed(experiment);
       // Fast mode obeys a durability that is given, and keeps its write time.
-      const write = isWriteAssumed(experiment) ? experiment.environment.persist : statedWrite(experiment);
-      return withFlush(changed, true, write);
+      if (engine !== 'simulation')
+        return withFlush(changed, true, isAssumed ? environment.persist : statedWrite(experiment));
+      return durability === cluster.durability
+        ? experiment
+        : withWrite(changed, isAssumed ? null : environment.persist);
     },
   }),
 };

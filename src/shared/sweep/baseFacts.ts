@@ -1,5 +1,6 @@
 import { count } from '../basics/format';
 import { isNone } from '../delays/distribution';
+import { isWriteAssumed } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { precisionInWords } from '../experiment/precision';
@@ -18,10 +19,10 @@ type Fact = readonly [name: string, value: string];
 
 /** Lists the settings that a sweep holds constant, as name-value pairs. Unremarkable defaults are omitted. */
 export function baseFacts(sweep: Sweep): readonly Fact[] {
-  const { axes, stop, heartbeat } = sweep;
+  const { stop, heartbeat } = sweep;
   const { base, scaled } = withFailureSettings(sweep);
   const losses = pingLossFacts(sweep);
-  const varied = new Set(axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
+  const varied = new Set(variedIn(sweep).flatMap((id) => SETTINGS[id].decides));
   if (losses.length > 0) varied.add('loss');
   for (const id of scaled) varied.add(id);
   const keepsShare = varied.has('timeoutMin') && heartbeat === 'proportional';
@@ -39,6 +40,13 @@ export function baseFacts(sweep: Sweep): readonly Fact[] {
   });
   const end = 'trials' in stop ? `after ${count(stop.trials)} trials` : `at ${precisionInWords(stop)}`;
   return [...shared, ...scaledFacts(scaled), ...losses, ['each cell stops', end]];
+}
+
+/** Returns the settings of the axes, and the write time if it follows a varied durability. */
+function variedIn({ base, axes }: Sweep): SettingId[] {
+  const ids = axes.map(({ parameter }) => parameter);
+  const follows = base.engine === 'simulation' && isWriteAssumed(base) && ids.includes('durability');
+  return follows ? [...ids, 'persist'] : ids;
 }
 
 /** Gives a sweep's base the client and the observation time of its failures, and names those that differ by cell. */
@@ -69,7 +77,7 @@ const NOT_ASSUMPTIONS = (['kind', 'nodes', 'electionTimeout', 'heartbeat', 'loss
 /** Returns the network, the load and the phrases of `assumptionsInWords` that hold in every cell, and any assumed write rate. */
 export function sweepAssumptions(sweep: Sweep): string[] {
   const { base, scaled } = withFailureSettings(sweep);
-  const varied = [...sweep.axes.map(({ parameter }) => parameter), ...scaled].map((id) => SETTINGS[id].path);
+  const varied = [...variedIn(sweep), ...scaled].map((id) => SETTINGS[id].path);
   return [
     ...sharedBesidesAssumptions([{ experiment: base }], [...varied, ...NOT_ASSUMPTIONS]),
     ...[...scaledFacts(scaled), ...pingLossFacts(sweep)].map((fact) => fact.join(' ')),

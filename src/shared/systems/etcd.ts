@@ -26,7 +26,7 @@ const LEAST_TICKS = 5;
 /** Maximum election timeout that etcd accepts (maxElectionMs in server/embed/config.go). */
 const LONGEST_ELECTION_TIMEOUT_MS = 50_000;
 /** The etcd versions that added --pre-vote and made it the default (CHANGELOG-3.4.md, CHANGELOG-3.5.md). */
-const PRE_VOTE_FLAG_SINCE: Version = [3, 4];
+export const PRE_VOTE_FLAG_SINCE: Version = [3, 4];
 const PRE_VOTE_DEFAULT_SINCE: Version = [3, 5];
 
 const VALIDATION =

@@ -6,6 +6,7 @@ import { withJitter } from '../../shared/delays/jitter';
 import { withDefaultHeartbeat } from '../../shared/experiment/liveSettings';
 import { parsePlaces } from '../../shared/delays/placesText';
 import { formatDistribution } from '../../shared/delays/distribution';
+import { ASSUMED_WRITE } from '../../shared/experiment/chargedWrites';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { lossOf, type NamedFile } from '../../shared/delays/linkFiles';
 import type { Setting } from '../../shared/settings/setting';
@@ -74,7 +75,10 @@ function settingDelay(id: SettingId): SettingFlag | SettingFlags['stall'] {
   if (id === 'stall')
     return describeDefault(usualOf(id), delayWithFile(id, `${meaningOf(id)}, or empirical:FILE with a log`));
   if (id === 'persist')
-    return describeDefault(usualOf(id), delayWithFile('write', `${meaningOf(id)}, or empirical:FILE`));
+    return describeDefault(
+      `${ASSUMED_WRITE.ms} in place of an fsync in a simulation or with --fast, else 0`,
+      delayWithFile('write', `${meaningOf(id)}, or empirical:FILE`),
+    );
   const { read, ...rest } = delay(`${meaningOf(id)}, or empirical:FILE`);
   const asText = (texts: readonly string[], name: string): string | undefined => {
     const value = read(texts, name);

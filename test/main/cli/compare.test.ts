@@ -37,7 +37,7 @@ it('compare first names the assumptions that all runs share', async () => {
   }
   const { out } = await raftLab('compare', ...runs);
   expect(out.split('\n')[3]).toBe(
-    'All runs: Leader crash · 5 nodes · 150–300 ms · write 0 ms · CheckQuorum off',
+    'All runs: Leader crash · 5 nodes · 150–300 ms · write 1 ms · CheckQuorum off',
   );
 });
 

@@ -161,39 +161,13 @@ it.each([
   });
 });
 
-describe('the default write time of a simulation', () => {
-  const NEAR = '--engine simulation --nodes 3 --latency 0.5 --trials 10';
-  const REMARK = 'Simulated writes take no time by default. --persist 1';
-
-  it('is named in the first line, and remarked on unless the user chose it', async () => {
-    const { out } = await raftLab(`measure ${NEAR} --out`, folder);
-    expect(out.trim().split('\n')[0]).toContain('write 0 ms · PreVote off · CheckQuorum off');
-    expect(out).toContain(REMARK);
-    expect((await raftLab(`measure ${NEAR} --json --out`, folder)).err).toContain(REMARK);
-    expect((await raftLab(`measure ${NEAR} --persist 0 --out`, folder)).out).not.toContain(REMARK);
-  });
-
-  it.each([
-    ['', true],
-    ['environment: { persist: 0 }', false],
-  ])('is remarked on for a file with %j: %s', async (fields, isRemarked) => {
-    const file = join(folder, 'near.yaml');
-    writeFileSync(file, `engine: simulation\ntrials: 10\n${fields}`);
-    expect((await raftLab('run', file, '--out', folder)).out.includes(REMARK)).toBe(isRemarked);
-    writeFileSync(file, `base: { engine: simulation, ${fields} }\naxes: [{ parameter: loss, values: 0 }]`);
-    expect((await raftLab('sweep --trials 10', file, '--out', folder)).out.includes(REMARK)).toBe(isRemarked);
-  });
-
-  it('heads a sweep, whose result counts the cells that it changes', async () => {
-    const sweep = 'sweep --engine simulation --vary latency=1,15 --trials 10';
-    const { out, err } = await raftLab(`${sweep} --out`, folder);
-    expect(out.split('\n')[0]).toBe(
-      '# simulation · 5 nodes · heartbeat 75 ms · write 0 ms · PreVote off · CheckQuorum off · seed 1',
-    );
-    expect(out).toMatch(/\n# Simulated writes take no time .* by more than a fifth in 1 of 2 cells\./);
-    expect(err).not.toContain(REMARK);
-    expect((await raftLab(`${sweep} --json --out`, folder)).err).toContain(REMARK);
-  });
+it('a simulation names its assumed write time in the first line', async () => {
+  const measured = await raftLab('measure --engine simulation --trials 10 --out', folder);
+  expect(measured.out.trim().split('\n')[0]).toContain('write 1 ms · PreVote off · CheckQuorum off');
+  const swept = await raftLab('sweep --engine simulation --vary latency=1,15 --trials 10 --out', folder);
+  expect(swept.out.split('\n')[0]).toBe(
+    '# simulation · 5 nodes · heartbeat 75 ms · write 1 ms · PreVote off · CheckQuorum off · seed 1',
+  );
 });
 
 // The pause begins within 75 ms of a heartbeat, and the timeouts are 150 to 300 ms.

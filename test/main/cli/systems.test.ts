@@ -14,8 +14,10 @@ it('advice for a system names the write time, PreVote and CheckQuorum below its 
   expect(out.split('\n')[2]).toMatch(/ · write 2 ms · PreVote off · CheckQuorum on$/);
 });
 
-it('predict uses a system’s own keys and rules: etcd loses terms without any delay', async () => {
-  const { out } = await raftLab('predict --system etcd --election-timeout 500 --heartbeat 50 --trials 5000');
+it('predict uses a system’s own keys and rules: etcd without PreVote loses terms without any delay', async () => {
+  const { out } = await raftLab(
+    'predict --system etcd --election-timeout 500 --heartbeat 50 --no-pre-vote --trials 5000',
+  );
   expect(out).toContain(
     'election-timeout 500 ms, heartbeat-interval 50 ms, no pre-vote, with etcd’s election behaviour',
   );

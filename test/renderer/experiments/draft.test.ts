@@ -283,3 +283,19 @@ describe.each(['etcd', 'nats', 'ovsdb'] as const)('the form for %s', (system) =>
     }
   });
 });
+
+describe('the write time of the form', () => {
+  const writeOf = (form) => formatDistribution(form.base.environment.persist);
+  const real = draftOf({ base: experimentSchema.parse({}), axes: [{ parameter: 'nodes', values: '3,5' }] });
+
+  it('is assumed in a simulation, and not on real nodes', () => {
+    const simulated = withFrame(real, { engine: 'simulation' });
+    const forms = [simulated, withFrame(simulated, { engine: 'processes' }), withSystem(simulated, 'etcd')];
+    expect(forms.map(writeOf)).toEqual(['1', '0', '0']);
+  });
+
+  it('stays 0 in a stored simulation, through an edit and its file', async () => {
+    const stored = withFrame(draft([['nodes', '3,5']]), { kind: 'cold-start' });
+    expect([stored, parseSweep(await sweepFile(inputOf(stored)), 'test')].map(writeOf)).toEqual(['0', '0']);
+  });
+});

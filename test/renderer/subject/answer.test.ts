@@ -233,6 +233,7 @@ it('Live compares short etcd timeouts with those of the advisor', async () => {
     electionTimeoutMinMs: 300,
     electionTimeoutMaxMs: 570,
     heartbeatMs: 30,
+    preVote: false,
   });
   expect(card()).toMatch(
     /Raise the timeouts to election-timeout 1000 ms.* The advisor’s verdict for etcd\..*300–570 ms, heartbeat 30 ms, no PreVote unproven current.*heartbeat 100 ms, PreVote recommended/,

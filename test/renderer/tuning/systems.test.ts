@@ -18,7 +18,7 @@ it('etcd members replace the built-in nodes, and unsupported actions are disable
   expect(lastCall('startCluster')).toMatchObject({ system: 'etcd', nodes: 3, electionTimeoutMinMs: 1000 });
   await pass(1500);
   expect(text()).toMatch(/Three members of etcd ?3 processes on loopback TCP/);
-  expect(text()).toContain('etcd: election-timeout 1000 ms, heartbeat-interval 100 ms, no pre-vote.');
+  expect(text()).toContain('etcd: election-timeout 1000 ms, heartbeat-interval 100 ms.');
   expect(field('to').disabled).toBe(true);
   await click(button('Options for Terms and commits'));
   expect(button('commit index').getAttribute('aria-disabled')).toBe('true');

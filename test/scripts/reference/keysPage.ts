@@ -1,3 +1,4 @@
+import { ASSUMED_WRITE } from '../../../src/shared/experiment/chargedWrites';
 import { z } from 'zod';
 import { distributionSchema, formatDistribution } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -9,6 +10,7 @@ import { code, literal, page, table } from './markdown';
 const DELAY = '[delay](experiment-files.md#delays)';
 /** Defaults that the schema leaves to the reader of the file. */
 const DEFAULTS = {
+  'environment.persist': `${code(String(ASSUMED_WRITE.ms))} if simulated or charged, otherwise ${code('0')}`,
   seed: literal(EXPERIMENT_FLAGS.seed.defaultInWords!),
   'cluster.heartbeatMs': 'half the lowest minimum timeout',
   name: 'the kind, or `sweep`',

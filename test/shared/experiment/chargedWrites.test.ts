@@ -8,8 +8,11 @@ import { storedExperimentSchema } from '../../../src/shared/migrations/experimen
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
+import { nameResults } from '../../../src/shared/results/naming';
+import { remarksOnSettings } from '../../../src/shared/sweep/settingRemarks';
 import { experimentOf as fromValues } from '../../../src/terminal/flags/experiment';
 import { requireUnchanged, sweepOf, withFlags } from '../../../src/terminal/flags/sweep';
+import { experimentIn, sweepIn } from '../../main/cli/raftLab';
 
 /** Returns the values of flags, of which `--persist` also has its files. */
 const valuesOf = ({ persist, ...flags }: Record<string, unknown>) => ({
@@ -138,4 +141,73 @@ it.each([
   const before = experimentOf({ persist });
   expect(diskOf(withFast(before, true))).toBe(disk);
   expect(withFast(withFast(before, true), false)).toEqual(before);
+});
+
+it.each([
+  ['', '', 'fsync 1'],
+  ['--persist 0', 'environment: { persist: 0 }', 'fsync 0'],
+  ['--persist 0', 'assumesWrite: false', 'fsync 0'],
+  ['--persist 5 --durability os', 'environment: { persist: 5 }\ncluster: { durability: os }', 'os 5'],
+  ['--durability os', 'cluster: { durability: os }', 'os 0'],
+  ['--durability memory', 'cluster: { durability: memory }', 'memory 0'],
+])(
+  'a simulation has the same disk from the flags %j, the file %j, its stored form and a report',
+  (flags, text, disk) => {
+    const experiment = experimentIn(`--engine simulation ${flags}`);
+    const all = [
+      experiment,
+      parseExperiment(`engine: simulation\n${text}`, 'test'),
+      parseExperiment(JSON.stringify(experiment), 'test'),
+      experimentIn('', ...measureWords(experiment)!.slice(2)),
+    ];
+    expect(all.map(diskOf)).toEqual(Array(4).fill(disk));
+  },
+);
+
+it('a simulation that 0.10.0 stored without a write time keeps 0, and says so', () => {
+  const json = JSON.stringify(experimentSchema.parse({ engine: 'simulation' }));
+  const stored = storedExperimentSchema.parse(JSON.parse(json));
+  expect([stored, parseExperiment(json, 'test')].map(diskOf)).toEqual(['fsync 0', 'fsync 0']);
+  expect(measureWords(stored)!.join(' ')).toContain('--persist 0');
+  const today = experimentIn('--engine simulation');
+  expect(measureWords(today)).not.toContain('--persist');
+  expect(nameResults([{ experiment: stored }]).shared).toContain('disk 0 ms');
+  expect(nameResults([{ experiment: today }]).shared.join()).not.toContain('disk');
+});
+
+it.each([
+  ['--vary durability=fsync,os,memory', ['fsync 1', 'os 0', 'memory 0']],
+  ['--vary durability=fsync,os --persist 0', ['fsync 0', 'os 0']],
+  ['--vary durability=fsync,os --persist 1', ['fsync 1', 'os 1']],
+  ['--vary durability=fsync,os --vary persist=0,1', ['fsync 0', 'fsync 1', 'os 0', 'os 1']],
+])('the cells of a simulated sweep with %s have the disks %j', (flags, disks) => {
+  expect(cellExperiments(sweepIn(`--engine simulation ${flags}`)).map(diskOf)).toEqual(disks);
+});
+
+it('a varied durability has an effect on an assumed write time', () => {
+  expect(remarksOnSettings(sweepIn('--engine simulation --vary durability=fsync,os'))).toEqual([]);
+});
+
+it('a varied durability decides the write time of a file, and leaves that of a stored sweep', () => {
+  const axes = [{ parameter: 'durability', values: 'fsync,os' }];
+  const file = { base: { engine: 'simulation', cluster: { durability: 'os' } }, axes };
+  expect(cellExperiments(parseSweep(JSON.stringify(file), 'test')).map(diskOf)).toEqual(['fsync 1', 'os 0']);
+  const stored = sweepSchema.parse({ base: experimentIn('--engine simulation --durability os'), axes });
+  expect(cellExperiments(stored).map(diskOf)).toEqual(['fsync 0', 'os 0']);
+});
+
+it.each<[string, Parameters<typeof withFlags>[1], string]>([
+  ['{}', { engine: 'simulation' }, 'fsync 1'],
+  ['{ engine: simulation }', { persist: '0' }, 'fsync 0'],
+  ['{ engine: simulation }', { durability: 'os' }, 'os 0'],
+  ['{ engine: simulation, cluster: { durability: os } }', { durability: 'fsync' }, 'fsync 1'],
+  [
+    '{ engine: simulation, assumesWrite: true, environment: { persist: 1 } }',
+    { engine: 'processes' },
+    'fsync 0',
+  ],
+])('the write time of a sweep file with the base %s follows the flags %j: %s', (base, typed, disk) => {
+  const flags = valuesOf(typed);
+  const instead = typed.engine && { engine: typed.engine };
+  expect(diskOf(withFlags(parseSweep(sweepFile(base), 'test', instead, flags), flags).base)).toBe(disk);
 });

@@ -47,7 +47,7 @@ describe('an axis without effect', () => {
     ['arrivals', 'even,poisson', {}, 'no clients'],
     ['arrivals', 'even,poisson', { cluster: { clients: 4 } }, 'closed-loop'],
     ['valueSize', '64,1024', {}, 'no clients'],
-    ['durability', 'fsync,os', SIMULATED, 'a simulated write'],
+    ['durability', 'fsync,os', { ...SIMULATED, environment: { persist: 0 } }, 'a simulated write'],
     ['crash', 'kill,pause', SIMULATED, 'falls silent'],
     ['timerPhase', 'shared,own', SIMULATED, 'do not tick'],
     ['trialCap', '5000,9000', { kind: 'steady' }, '“Observation”'],

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { measureWords } from '../../../src/lab/report/measureCommand';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { SYSTEMS } from '../../../src/shared/systems';
@@ -74,7 +75,7 @@ it('NATS has its constants', () => {
   });
 });
 
-it('the lab starts each system with its released defaults', () => {
+it('the lab starts each system with the defaults of its current version', () => {
   const timing = (system: 'etcd' | 'nats' | 'ovsdb') => {
     const cluster = usualSettings(system);
     const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum } = cluster;
@@ -87,7 +88,7 @@ it('the lab starts each system with its released defaults', () => {
       cluster.clientLoadPerSecond,
     ];
   };
-  expect(timing('etcd')).toEqual([1000, 1900, 100, false, true, 50]);
+  expect(timing('etcd')).toEqual([1000, 1900, 100, true, true, 50]);
   expect(timing('nats')).toEqual([4000, 9000, 1000, false, false, 0]);
   expect(timing('ovsdb')).toEqual([1000, 2000, 333, false, true, 10]);
   expect(systemSetting('etcd', { ...usualSettings('etcd'), preVote: true })).toMatchObject({
@@ -157,4 +158,11 @@ describe('an experiment file for another system', () => {
       /^f\.yaml:2:7: kind: NATS streams have their own leaders$/,
     );
   });
+});
+
+it('a run of etcd without PreVote is repeated without it', () => {
+  const stored = parseExperiment('system: etcd\ncluster: { preVote: false }', 'test');
+  expect(parseExperiment(JSON.stringify(stored), 'test').cluster.preVote).toBe(false);
+  expect(measureWords(stored)).toContain('--no-pre-vote');
+  expect(measureWords(parseExperiment('system: etcd', 'test'))!.join(' ')).not.toContain('pre-vote');
 });
