@@ -26,10 +26,6 @@ const CORE: Readonly<Record<string, ListedCommand>> = {
     about: 'Print the JSON Schema of experiment files, for editors',
     load: async () => (await import('./commands/schema')).schema,
   },
-  predict: {
-    about: 'Predict the outcome of leader crashes, from theory and simulation',
-    load: async () => (await import('./commands/predict')).predict,
-  },
   runs: {
     about: 'List runs, optionally only those that match all the given words',
     load: async () => (await import('./commands/runs')).runs,

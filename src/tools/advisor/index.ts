@@ -4,6 +4,10 @@ import type { AdviseCalls } from './advisor';
 
 export const advisor: Tool = {
   commands: {
+    predict: {
+      about: 'Predict the outcome of leader crashes, from theory and simulation',
+      load: async () => (await import('./cli/predict')).predict,
+    },
     advise: {
       about:
         'Find an election timeout and heartbeat interval that meet your goals, as configuration for your system',

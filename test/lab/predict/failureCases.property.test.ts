@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
-import { predict } from '../../../src/main/cli/commands/predict';
+import { predict } from '../../../src/tools/advisor/cli/predict';
 import { majorityOf, serverIds } from '../../../src/shared/basics/ids';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { siteOf } from '../../../src/shared/delays/places';

@@ -14,7 +14,7 @@ import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { RunLog } from '../../../src/lab/runs/runLog';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { runLine } from '../../../src/main/cli/printed/library';
-import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
+import { summaryAsJson, summaryAsText } from '../../../src/terminal/io/runSummary';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { unfinishedInWords } from '../../../src/shared/results/runStatistics';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

@@ -7,7 +7,7 @@ import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
 import { agreementAsJson } from '../../../src/main/cli/printed/agreement';
 import { headLine } from '../../../src/main/cli/printed/library';
 import { ProgressDisplay } from '../../../src/terminal/io/progress';
-import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
+import { summaryAsJson, summaryAsText } from '../../../src/terminal/io/runSummary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { trialRecord } from '../../service/trialRecord';
 

@@ -30,7 +30,7 @@ import { notePingFiles } from '../../../terminal/flags/pingFiles';
 import { filesOfFlags } from '../../../terminal/flags/settings';
 import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { agreementAsJson } from '../printed/agreement';
-import { decisionOn, summaryAsJson, summaryAsText } from '../printed/measure';
+import { decisionOn, summaryAsJson, summaryAsText } from '../../../terminal/io/runSummary';
 import { LabError } from '../../../shared/basics/errors';
 import { percentTick } from '../../../shared/basics/format';
 import { timesOf, type TrialTimes } from '../../../terminal/flags/limit';

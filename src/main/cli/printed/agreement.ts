@@ -6,7 +6,7 @@ import {
 } from '../../../shared/predict/agreement';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { winnersOf } from '../../../shared/results/wins';
-import { winnersAsJson } from './measure';
+import { winnersAsJson } from '../../../terminal/io/runSummary';
 
 export function agreementAsJson(agreement: RunAgreement, experiment: Experiment): object {
   const { all, clean, machine, predicted, withMachine } = agreement;

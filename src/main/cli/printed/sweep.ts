@@ -37,7 +37,7 @@ import { headlinesOf } from '../../../shared/sweep/readings';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import type { SweepCell, SweepData, SweepProgress } from '../../../shared/sweep/sweepData';
 import { blocksAsText } from '../../../terminal/io/blockLines';
-import { summaryAsJson } from './measure';
+import { summaryAsJson } from '../../../terminal/io/runSummary';
 
 export function progressInWords(progress: Omit<SweepProgress, 'changed'>): string {
   const { trialsDone, trialsTotal, cellsDone, cells, trialsPerSecond, remainingMs, machines } = progress;

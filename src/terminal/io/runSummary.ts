@@ -1,35 +1,35 @@
-import type { Proportion } from '../../../shared/basics/estimates';
-import { count, percent, percentTick, plural, rangeInWords } from '../../../shared/basics/format';
-import { nodeLetter } from '../../../shared/basics/ids';
-import { lead, text, type Tone } from '../../../shared/blocks/blocks';
-import { runBlocks, violationBlocks } from '../../../shared/blocks/runBlocks';
-import { hasClients, loadInWords } from '../../../shared/cluster/load';
-import type { CommonSettings } from '../../../shared/cluster/settings';
-import { delayInWords } from '../../../shared/delays/delayWords';
-import { hasLatencyLink } from '../../../shared/delays/places';
-import { placesInWords } from '../../../shared/delays/placesText';
-import { durabilityOf } from '../../../shared/experiment/chargedWrites';
-import { crashOf, type Experiment } from '../../../shared/experiment/experiment';
-import { trialsInWords } from '../../../shared/experiment/experimentKinds';
-import { mayEndEarly } from '../../../shared/experiment/failureTrials';
-import { stretchOf } from '../../../shared/experiment/stretching';
-import { addedDelayOf } from '../../../shared/predict/addedDelay';
-import type { RunAgreement } from '../../../shared/predict/agreement';
-import type { RunCaveats } from '../../../shared/predict/rateCaveats';
-import type { RunSummary } from '../../../shared/results/runStatistics';
+import type { Proportion } from '../../shared/basics/estimates';
+import { count, percent, percentTick, plural, rangeInWords } from '../../shared/basics/format';
+import { nodeLetter } from '../../shared/basics/ids';
+import { lead, text, type Tone } from '../../shared/blocks/blocks';
+import { runBlocks, violationBlocks } from '../../shared/blocks/runBlocks';
+import { hasClients, loadInWords } from '../../shared/cluster/load';
+import type { CommonSettings } from '../../shared/cluster/settings';
+import { delayInWords } from '../../shared/delays/delayWords';
+import { hasLatencyLink } from '../../shared/delays/places';
+import { placesInWords } from '../../shared/delays/placesText';
+import { durabilityOf } from '../../shared/experiment/chargedWrites';
+import { crashOf, type Experiment } from '../../shared/experiment/experiment';
+import { trialsInWords } from '../../shared/experiment/experimentKinds';
+import { mayEndEarly } from '../../shared/experiment/failureTrials';
+import { stretchOf } from '../../shared/experiment/stretching';
+import { addedDelayOf } from '../../shared/predict/addedDelay';
+import type { RunAgreement } from '../../shared/predict/agreement';
+import type { RunCaveats } from '../../shared/predict/rateCaveats';
+import type { RunSummary } from '../../shared/results/runStatistics';
 import {
   isUndecidable,
   TARGET_CONFIDENCE,
   trialsToSettle,
   verdictOn,
   type TargetVerdict,
-} from '../../../shared/results/target';
-import { winnersOf, type Winner } from '../../../shared/results/wins';
-import { assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
-import { SYSTEMS } from '../../../shared/systems';
-import { blocksAsText } from '../../../terminal/io/blockLines';
-import { distributionLabel } from '../../../shared/delays/distribution';
-import { hasUnknownLinks } from '../../../shared/results/runs/inexactSettings';
+} from '../../shared/results/target';
+import { winnersOf, type Winner } from '../../shared/results/wins';
+import { assumptionsInWords, switchesInWords } from '../../shared/settings/assumptions';
+import { SYSTEMS } from '../../shared/systems';
+import { blocksAsText } from './blockLines';
+import { distributionLabel } from '../../shared/delays/distribution';
+import { hasUnknownLinks } from '../../shared/results/runs/inexactSettings';
 
 /**
  * Returns a run summary as the object that `--json` prints, with its keys in a fixed order. Optional results, such as

@@ -54,7 +54,7 @@ import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import { timedFailureOf } from '../../../shared/systems/system';
-import { clusterInWords, rateAsJson, summaryAsJson, winnersAsJson } from './measure';
+import { clusterInWords, rateAsJson, summaryAsJson, winnersAsJson } from '../../../terminal/io/runSummary';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
 interface Asked extends PredictQuestion {

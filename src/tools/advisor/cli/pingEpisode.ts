@@ -1,10 +1,10 @@
-import { stabilityRules } from '../../lab/predict/electionRules';
-import { survivesPauseMs } from '../../lab/predict/spurious/stallModel';
-import type { Episode } from '../../shared/delays/pingEpisode';
-import type { RangeAdvice } from '../../shared/predict/advice';
-import type { ClusterDescription } from '../../shared/predict/description';
-import { episodeWarning } from '../../shared/predict/episodeWarning';
-import { note } from '../../terminal/io/output';
+import { stabilityRules } from '../../../lab/predict/electionRules';
+import { survivesPauseMs } from '../../../lab/predict/spurious/stallModel';
+import type { Episode } from '../../../shared/delays/pingEpisode';
+import type { RangeAdvice } from '../../../shared/predict/advice';
+import type { ClusterDescription } from '../../../shared/predict/description';
+import { episodeWarning } from '../../../shared/predict/episodeWarning';
+import { note } from '../../../terminal/io/output';
 
 /**
  * Warns if an episode of slow pings outlasts the pause that the given settings or the recommended range survive.
