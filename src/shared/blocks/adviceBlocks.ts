@@ -228,15 +228,14 @@ function predictedRow(
   return figureRow({ ...figure, goal, basis: `95% CI ${bounds} · ${figure.basis}` });
 }
 
-/** @param command see `deafLeaderBlocks` */
-export function adviceTrade(advice: Advice, command: string | null = null): Block[] {
+export function adviceTrade(advice: Advice): Block[] {
   return blocksOf(
     tradeBlocks(
       advice,
       sourceOf(advice.request.evidence, 'range') === 'assumed' ? 'default' : 'current',
       text(caveatsInWords(advice.caveats, advice.recommended), 'warn'),
     ),
-    deafLeaderBlocks(describeAdvised(advice.request), command),
+    deafLeaderBlocks(describeAdvised(advice.request), null),
   );
 }
 
@@ -254,9 +253,11 @@ export function adviceEvidence({ recommended, request, verified, alternatives, l
         'With other goals',
         table(
           [],
-          others.map(({ instead, point }) => [
+          others.map(({ instead, point, isFragile }) => [
             instead,
-            point === null ? 'no setting meets all goals' : settingInWords(point),
+            point === null
+              ? 'no setting meets all goals'
+              : `${settingInWords(point)}${isFragile ? ' (fragile)' : ''}`,
           ]),
         ),
       ),

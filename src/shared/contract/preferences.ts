@@ -95,6 +95,7 @@ export const advisorSchema = z.object({
     ...traitsShape,
     leasesOnly: adviceEnvironmentSchema.shape.leasesOnly,
     clientLoadPerSecond: adviceEnvironmentSchema.shape.clientLoadPerSecond,
+    /** Stored up to 0.10.0, and not used. */
     assumesLoad: z.boolean().optional(),
     current: timeoutsSchema.optional(),
     writesPerSecond: amount.optional(),

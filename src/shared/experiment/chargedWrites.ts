@@ -16,14 +16,17 @@ import type { WantedCluster } from '../cluster/wantedCluster';
  */
 export const ASSUMED_WRITE = { kind: 'fixed', ms: 1 } as const satisfies Distribution;
 
+/** The write time that is assumed for another system: that of a local SSD, with a p99 of 5 ms. */
+export const SYSTEM_WRITE = { kind: 'lognormal', medianMs: 1, sigma: 0.7 } as const satisfies Distribution;
+
 /** Returns the write time that predictions and simulations use in place of a flush, or undefined if the nodes do not flush. */
 export function assumedWrite({ durability }: CommonSettings): Distribution | undefined {
   return durability === 'fsync' ? ASSUMED_WRITE : undefined;
 }
 
-/** Returns the write time of a prediction: the stated one, or else the assumed one. Other systems have none assumed. */
+/** Returns the write time of a prediction: the stated one, or else the assumed one. */
 export function predictedWrite(cluster: WantedCluster): Distribution {
-  return cluster.persist ?? (cluster.system === undefined ? assumedWrite(cluster) : undefined) ?? NO_DELAY;
+  return cluster.persist ?? (cluster.system === undefined ? assumedWrite(cluster) : SYSTEM_WRITE) ?? NO_DELAY;
 }
 
 /** Returns the write time that decides whether a vote can arrive in time, ms. */

@@ -227,6 +227,8 @@ export interface Alternative {
   readonly instead: string;
   /** The best setting for the alternative goal, or null if that goal cannot be met either. */
   readonly point: AdvicePoint | null;
+  /** Set if only a fragile range meets that goal. */
+  readonly isFragile?: true;
 }
 
 /** The predicted performance with the recommended timing while the leader is in a given site. */

@@ -1,5 +1,11 @@
 import { DEFAULT_SETTINGS } from '../cluster/settings';
-import { DEFAULT_TIMEOUTS, withTimeouts, type AdviceEnvironment, type AdviceRequest } from './advice';
+import {
+  ASSUMED_WRITES_PER_SECOND,
+  DEFAULT_TIMEOUTS,
+  withTimeouts,
+  type AdviceEnvironment,
+  type AdviceRequest,
+} from './advice';
 import type { RangeQuestion } from './adviceInputs';
 import { asSimulated, describeCluster, type ClusterDescription, type EveryField } from './description';
 import type { CoreOnly } from './unpredicted';
@@ -34,7 +40,9 @@ type LeftOut =
 export function adviceEnvironmentOf(cluster: ClusterDescription): AdviceEnvironment {
   const { nodes, latency, places, loss, persist, stalls, preVote, writesPerSecond, assumed } = cluster;
   const { checkQuorum, clientLoadPerSecond } = asSimulated(cluster);
-  const isRateImplied = assumed.writesPerSecond || writesPerSecond === clientLoadPerSecond;
+  const isRateImplied =
+    assumed.writesPerSecond ||
+    (writesPerSecond === clientLoadPerSecond && writesPerSecond >= ASSUMED_WRITES_PER_SECOND);
   return {
     nodes,
     latency,

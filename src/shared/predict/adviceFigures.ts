@@ -74,6 +74,10 @@ export function leaderInWords({ writesPerSecond }: GoalDowntime): string {
   return writesPerSecond === 0 ? 'with an idle leader' : `at ${writesInWords(writesPerSecond)}`;
 }
 
+export function onlyFragileInWords(setting: string, splitVotes: string): string {
+  return `Only a fragile range meets your downtime goal: on a bad day, ${setting} splits ${splitVotes} of elections.`;
+}
+
 function writesInWords(perSecond: number): string {
   return `${threeDigits(perSecond)} ${perSecond === 1 ? 'write' : 'writes'} per second`;
 }

@@ -6,7 +6,14 @@ import { delayWithTail } from '../delays/delayTail';
 import { sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
 import { diskRemedy } from '../delays/measured';
-import { DEFAULT_GOAL, MAX_LOSS, type AdviceEnvironment, type AdviceRequest } from './advice';
+import { SYSTEM_WRITE } from '../experiment/chargedWrites';
+import {
+  ASSUMED_WRITES_PER_SECOND,
+  DEFAULT_GOAL,
+  MAX_LOSS,
+  type AdviceEnvironment,
+  type AdviceRequest,
+} from './advice';
 import type { ClusterDescription } from './description';
 import {
   MAX_ELECTIONS_PER_DAY,
@@ -31,8 +38,8 @@ export interface AdviceInputs {
   readonly stall?: DelayInput | undefined;
   readonly loss?: number | undefined;
   readonly writesPerSecond?: number | undefined;
-  /** Whether the user gave a client load, which is the write rate unless that is given too. */
-  readonly hasLoad?: boolean;
+  /** The client load, commands per second. From the assumed write rate on, it is the write rate unless that is given. */
+  readonly loadPerSecond?: number;
   readonly stallsPerDay?: number | undefined;
   readonly observed?: Observation | undefined;
   /** The parts of the current timeouts that the user entered. */
@@ -52,10 +59,10 @@ export function oneWay(
   return delayWithTail(roundTripMs / 2, p99Ms / 2);
 }
 
-/** The default conditions for advice: one data center with fast disks. */
+/** The default conditions for another system: one data center with fast disks. */
 export const ASSUMED_CONDITIONS: Assumed = {
   latency: oneWay(),
-  persist: { kind: 'lognormal', medianMs: 1, sigma: 0.7 },
+  persist: SYSTEM_WRITE,
   loss: 0,
   stalls: ASSUMED_STALLS,
 };
@@ -88,6 +95,7 @@ export function resolveInputs(
   const lowestLoss = Math.min(...pings.flatMap((file) => file?.facts?.loss ?? []));
   const loss = numberInput(given.loss, highestLoss);
   const writeRate = numberInput(given.writesPerSecond, measuredWritesPerSecond(persist));
+  const isLoadRate = (given.loadPerSecond ?? 0) >= ASSUMED_WRITES_PER_SECOND;
   const stallRate = numberInput(given.stallsPerDay, loggedStallsPerDay(stall));
   const syncs = persist && (persist.facts ? persist.facts.count : sampleCount(persist.delay));
   const observed = given.observed ?? observationIn(persist) ?? observationIn(stall);
@@ -107,7 +115,7 @@ export function resolveInputs(
         latency: delaySource(latency),
         loss: loss.source,
         persist: delaySource(persist),
-        writeRate: writeRate.value === undefined && given.hasLoad === true ? 'entered' : writeRate.source,
+        writeRate: writeRate.value === undefined && isLoadRate ? 'entered' : writeRate.source,
         stalls: delaySource(stall),
         stallRate: stallRate.source,
         nodes: given.hasNodeCount === true ? 'entered' : 'assumed',

@@ -15,7 +15,7 @@ import { SYSTEMS } from '../systems';
 import { usualSettings } from '../systems/measured';
 import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
 import { adviceEnvironmentOf } from './adviceEnvironment';
-import { asSimulated, describeLive, type ClusterDescription } from './description';
+import { asSimulated, describeLive } from './description';
 
 /**
  * This file converts Live's cluster to an experiment and to the Advisor's inputs. Both take what they simulate from
@@ -115,7 +115,6 @@ export function differingParts(a: Network, b: Network): NetworkPart[] {
 export interface AdvisedCluster {
   readonly environment: AdviceEnvironment;
   readonly current: Timeouts;
-  readonly assumed: ClusterDescription['assumed'];
 }
 
 /** Returns the live cluster as the Advisor takes it. `networkRemarks` and `timingRemarks` name what differs. */
@@ -126,7 +125,6 @@ export function advisedCluster(live: WantedCluster): AdvisedCluster {
   return {
     environment: adviceEnvironmentOf(cluster),
     current: timeoutsOf(settings),
-    assumed: cluster.assumed,
   };
 }
 

@@ -61,6 +61,7 @@ export const cockroachdb = defineSystem<CockroachKeys>({
     const jitterMs = jitterTicks * tickMs;
     return {
       heartbeatMs,
+      hasFailureDetector: true,
       follower: { kind: 'timer', minMs: supportedMs, maxMs: supportedMs + jitterMs },
       candidate: { kind: 'timer', minMs: jitterMs, maxMs: 2 * jitterMs },
       refuses: exactly(supportedMs),

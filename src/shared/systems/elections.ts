@@ -8,6 +8,8 @@ export interface ElectionRules {
   readonly heartbeatMs: number;
   /** True if each follower's heartbeats have their own phase, instead of reaching all followers simultaneously. */
   readonly heartbeatsApart?: boolean;
+  /** True if followers watch the leader through a separate failure detector, so that commands reset no timer. */
+  readonly hasFailureDetector?: boolean;
   /** Set if the leader also sends AppendEntries on a timer of their own. */
   readonly appends?: Appends | undefined;
   /** How long a follower waits without a heartbeat before it campaigns. */

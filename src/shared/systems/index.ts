@@ -47,3 +47,9 @@ export const SYSTEMS: Readonly<Record<SystemId, RaftSystem>> = {
   redpanda,
   rabbitmq,
 };
+
+/** Returns PreVote and CheckQuorum as a system's current version has them. */
+export function switchesOf(system: SystemId): { readonly preVote: boolean; readonly checkQuorum: boolean } {
+  const { preVote, checkQuorum } = SYSTEMS[system].installed.timing;
+  return { preVote, checkQuorum };
+}

@@ -49,6 +49,7 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
   defaultKeys: { pollIntervalMs: DEFAULT_POLL_MS },
   elections: ({ pollIntervalMs }) => ({
     heartbeatMs: BEAT_MS,
+    hasFailureDetector: true,
     follower: { kind: 'timer', minMs: pollIntervalMs, maxMs: 2 * pollIntervalMs + LONG_SPREAD_MS },
     candidate: { kind: 'timer', minMs: pollIntervalMs, maxMs: pollIntervalMs + LONG_SPREAD_MS },
     refuses: null,

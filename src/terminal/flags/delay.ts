@@ -62,19 +62,14 @@ export function fileReader(beside?: string): {
   return { read, files };
 }
 
-export interface GivenDelay extends Pick<DelayFile, 'episode'> {
+interface GivenDelay extends Pick<DelayFile, 'episode'> {
   readonly delay: Distribution;
   /** Statistics of the file that the delay was read from. Null if the delay was given inline. */
   readonly facts: DelayFacts | null;
 }
 
-export function isFromFile(given: GivenDelay | NamedFile | undefined): given is NamedFile {
-  return given !== undefined && 'name' in given;
-}
-
-/** Defines a delay flag whose value also carries the statistics of the file it was read from, if any. */
-export function delayWithFacts(role: DelayRole, about: string): Flag<GivenDelay | undefined> {
-  return flag('<delay>', about, (text, name) => delayIn(text, name, role));
+function isFromFile(given: GivenDelay | NamedFile): given is NamedFile {
+  return 'name' in given;
 }
 
 function delayIn(text: string, name: string, role: DelayRole): GivenDelay | (GivenDelay & NamedFile) {

@@ -16,15 +16,24 @@ const WITH_SYSTEM: Readonly<Record<string, string>> = {
   load: LOADS.join(', '),
 };
 
-/** Returns the flags of a command that takes `--system`, with the defaults that then apply added to their help. */
-export function withSystemDefaults<Of extends Flags>(flags: Of): Of {
+/**
+ * Returns the flags of a command that takes a system, with the defaults that then apply added to their help.
+ *
+ * @param own the command's own defaults for a system, in words. Undefined means that of the built-in nodes.
+ * @param name the flag that names the system
+ */
+export function withSystemDefaults<Of extends Flags>(
+  flags: Of,
+  own: Readonly<Record<string, string | undefined>> = {},
+  name = '--system',
+): Of {
   const described = Object.entries(flags).map(([key, flag]): [string, Flag<unknown>] => {
-    const instead = WITH_SYSTEM[key];
+    const instead = { ...WITH_SYSTEM, ...own }[key];
     if (instead === undefined) return [key, flag];
     const { about, defaultInWords } = flag;
     return defaultInWords === undefined
-      ? [key, { ...flag, about: `${about}. With --system, the default is ${instead}` }]
-      : [key, describeDefault(`${defaultInWords}; with --system, ${instead}`, flag)];
+      ? [key, { ...flag, about: `${about}. With ${name}, the default is ${instead}` }]
+      : [key, describeDefault(`${defaultInWords}; with ${name}, ${instead}`, flag)];
   });
   // The cast is safe: each flag keeps its key and its reader.
   return Object.fromEntries(described) as Of;

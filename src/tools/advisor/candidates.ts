@@ -16,13 +16,13 @@ export interface Shape {
   readonly width: number;
 }
 export const DEFAULT_SHAPE: Shape = { heartbeat: 1, width: 1 };
-/** Heartbeat and range-width multipliers to try when the default proportions cannot meet the goals. */
+/** The shapes to try when the default one cannot meet the goals. The narrow one is last, as it may be fragile. */
 export const OTHER_SHAPES: readonly Shape[] = [
   { heartbeat: 0.5, width: 1 },
   { heartbeat: 1, width: 2 },
   { heartbeat: 1, width: 4 },
-  { heartbeat: 0.5, width: 0.5 },
   { heartbeat: 2.25, width: 1 },
+  { heartbeat: 0.5, width: 0.5 },
 ];
 
 export const timeoutOf = ({ elections }: SystemSetting): number => configuredTimeoutMs(elections);

@@ -1,5 +1,6 @@
 import { inSeries } from '../../shared/basics/format';
 import { ascending } from '../../shared/basics/quantile';
+import { isNone } from '../../shared/delays/distribution';
 import { siteLossWarning } from '../../shared/delays/siteLoss';
 import {
   FAILOVER_GOALS,
@@ -13,10 +14,12 @@ import {
   type Alternative,
   type Verification,
 } from '../../shared/predict/advice';
-import { adviceQuestion, describeAdvised } from '../../shared/predict/adviceEnvironment';
+import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
+import { isSameSetting } from '../../shared/predict/sameSetting';
+import { isFragile } from '../../lab/predict/choice/fragility';
 import { improvementsFor } from '../../lab/predict/choice/improvements';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { adviseRange, chooseRange } from '../../lab/predict/choice/recommendRange';
@@ -31,34 +34,47 @@ import { verificationOf, withDowntimeOf } from './verify';
 import { assumptionsOf } from './words';
 import { USUAL_SAMPLE, type SampleSize } from '../../lab/predict/failovers/sampleSize';
 
+/** The part of the advice that `predict` gives too. The rest is evidence, which takes longer. */
+export type RangeAnswer = Omit<Advice, 'alternatives' | 'caveats' | 'leaders' | 'assumptions'>;
+
 /** Recommends a timeout range and heartbeat interval for the request's goals, with a verdict on each goal. */
 export function computeAdvice(request: AdviceRequest): Advice {
-  const { environment, seed } = request;
-  const question = adviceQuestion(request);
+  const cluster = describeAdvised(request);
+  const size = { ...USUAL_SAMPLE, seed: request.seed };
+  return withEvidence(rangeAnswer(request, cluster, size), cluster, size);
+}
+
+/**
+ * @param cluster the whole statement, of which the request's environment may have only a part
+ * @param size the sample behind the figures
+ * @throws LabError as `adviseRange` does
+ */
+export function rangeAnswer(
+  request: AdviceRequest,
+  cluster: ClusterDescription,
+  size: SampleSize,
+): RangeAnswer {
+  const question = { ...request, cluster };
   const goal = goalsInForce(request);
-  const size = { ...USUAL_SAMPLE, seed };
   const recommendation = adviseRange(question, size);
   const { recommended, forSplitLimit, warnings, current } = recommendation;
-  const why = [...recommendation.why, ...assumedCause(request, current)];
-  const advised = withTimeouts(question.cluster, recommended);
-  const verified = verifiedAt(advised, goal, size);
+  const limited = { ...size, budgetEvents: undefined };
+  const verified = verifiedAt(
+    withTimeouts(cluster, recommended),
+    goal,
+    isSameSetting(recommended, current) ? size : limited,
+  );
   const refuted = recommended.feasible
     ? FAILOVER_GOALS.filter((name) => goal[name] < Infinity && verified.verdicts[name] === 'fails')
     : [];
-  const alternatives = otherGoals(goal).map(([instead, other]): Alternative => {
-    const point = chooseRange({ ...question, goal: other }).recommended;
-    return { instead, point: point.feasible ? withShownFigures(point, advised, size) : null };
-  });
-  const feasible = recommended.feasible && refuted.length === 0;
-  const timing = timingAt(recommended, environment);
   return {
     ...recommendation,
     request,
-    recommended: { ...recommended, feasible },
-    timing,
+    recommended: { ...recommended, feasible: recommended.feasible && refuted.length === 0 },
+    timing: timingAt(recommended, request.environment),
     binds: binding(goal, recommended),
     warnings: [
-      siteLossWarning(environment),
+      siteLossWarning(cluster),
       ...warnings,
       ...refuted.map((name) => `The simulated crashes miss the goal of ${goalInWords(name, goal)}.`),
       ...(forSplitLimit === null ? [] : ['If that is acceptable, state a downtime goal that allows it.']),
@@ -66,19 +82,56 @@ export function computeAdvice(request: AdviceRequest): Advice {
       episodeWarning(request.evidence?.episode, {
         survivesPauseMs: recommended.outlook.survivesPauseMs,
         currentPauseMs: current.outlook.survivesPauseMs,
-        stall: environment.stalls.duration,
+        stall: cluster.stalls.duration,
         field: 'Mean stall duration',
       }),
       ...linkWarnings(request),
     ].filter((warning) => warning !== null),
-    why: feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],
-    alternatives,
+    why: [...recommendation.why, ...assumedCause(request, cluster, current)],
     verified,
-    caveats: rateCaveatsOf(advised),
-    improvements: improvementsFor(question, recommended, size),
-    leaders: leadersAdvice(request, timing),
-    assumptions: assumptionsOf(request, recommendation.withoutTraits),
+    improvements: improvementsFor(question, recommended, limited),
   };
+}
+
+export function withEvidence(answer: RangeAnswer, cluster: ClusterDescription, size: SampleSize): Advice {
+  const { request, recommended, forSplitLimit, timing, why } = answer;
+  const advised = withTimeouts(cluster, recommended);
+  const limited = { ...size, budgetEvents: undefined };
+  const alternatives = otherGoals(goalsInForce(request)).map(([instead, goal]): Alternative => {
+    const point = chooseRange({ ...request, goal, cluster }).recommended;
+    if (!point.feasible) return { instead, point: null };
+    const isOnlyFragile = goal.p99DowntimeMs < Infinity && isFragile(withTimeouts(cluster, point));
+    return {
+      instead,
+      point: withShownFigures(point, advised, limited),
+      ...(isOnlyFragile && { isFragile: true }),
+    };
+  });
+  return {
+    ...answer,
+    why: recommended.feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],
+    alternatives,
+    caveats: rateCaveatsOf(advised),
+    leaders: leadersAdvice(request, timing),
+    assumptions: [...assumptionsOf(request, answer.withoutTraits), ...leftOutOfSites(cluster)],
+  };
+}
+
+/** Names the settings that the tables of sites do not take. */
+function leftOutOfSites({
+  places,
+  down,
+  candidateTimeout,
+  timerNoise,
+  timerQuantumMs,
+}: ClusterDescription): string[] {
+  const isPlain =
+    down.length === 0 && candidateTimeout === null && isNone(timerNoise) && timerQuantumMs === 0;
+  return places && !isPlain
+    ? [
+        'The tables of sites assume that all nodes run, with punctual timers and one range for candidates and followers.',
+      ]
+    : [];
 }
 
 /** Judges the goals by the crashes behind the shown figures, and a downtime goal by those of the slower leader. */
@@ -98,9 +151,13 @@ function verifiedAt(cluster: ClusterDescription, goal: AdviceGoal, size: SampleS
 }
 
 /** Returns a remark if the current timeouts are unstable because of an input that nobody gave. */
-function assumedCause(request: AdviceRequest, { outlook: { spurious } }: AdvicePoint): string[] {
+function assumedCause(
+  request: AdviceRequest,
+  cluster: ClusterDescription,
+  { outlook: { spurious } }: AdvicePoint,
+): string[] {
   if (spurious.perDay <= request.goal.spuriousPerDay) return [];
-  const { assumption, remedy } = modeledCause(causesOfElections(describeAdvised(request)), request);
+  const { assumption, remedy } = modeledCause(causesOfElections(cluster), request);
   return assumption === undefined ? [] : [remedy];
 }
 

@@ -4,6 +4,7 @@ import {
   goalsInForce,
   type AdviceGoal,
   type AdviceRequest,
+  type GoalDowntime,
   type GoalName,
   type GoalVerdict,
   type Outlook,
@@ -12,9 +13,10 @@ import {
 } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import type { CauseName } from '../../shared/predict/causes';
-import { asSimulated, type ClusterDescription } from '../../shared/predict/description';
+import { asSimulated, busyAndIdle, type ClusterDescription } from '../../shared/predict/description';
 import { isWithin, type AcceptedRisk, type Instability } from '../../shared/predict/failureCase';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
+import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../shared/results/rangeRule';
 import { heartbeatsOnly, type ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
 import type { Demands } from '../../lab/predict/spurious/demands';
@@ -24,7 +26,7 @@ import { timeoutOf } from './candidates';
 import { failoverRules, type MixedSettings } from './configuration/mixedSettings';
 import type { Crash } from './leaders';
 import { observedRange, withObservation, type ObservedRange } from './observation';
-import { verificationOf } from './verify';
+import { verificationOf, withDowntimeOf } from './verify';
 import { ascending } from '../../shared/basics/quantile';
 import { modelOf, type ClusterModel } from '../../lab/predict/clusterModel';
 import type { Crashes } from '../../lab/predict/failovers/crashes';
@@ -44,6 +46,8 @@ interface Run extends Crash {
   readonly screens?: boolean;
   readonly seed?: number;
   readonly crashes?: number;
+  /** The cluster whose load applies. Defaults to the judge's own. */
+  readonly cluster?: ClusterDescription;
 }
 
 /** Evaluates a system's settings against the goals in one environment, using the system's own election rules. */
@@ -190,25 +194,22 @@ export class SystemJudge {
   }
 
   judge(setting: SystemSetting): JudgedSetting {
-    return this.#judged(setting, this.#simulate(setting.elections, {}));
+    return this.#judged(setting, {});
   }
 
   /** Evaluates servers that differ: failover with each one's own setting, and stability with the weakest combination. */
   judgeMixed(mixed: MixedSettings): JudgedSetting {
-    return this.#judged(
-      mixed.weakest,
-      this.#simulate(failoverRules(mixed, this.request.environment.nodes), {}),
-    );
+    return this.#judged(mixed.weakest, {}, failoverRules(mixed, this.request.environment.nodes));
   }
 
   /** Evaluates a setting like `judge`, but stops early, with rough figures, once a goal is clearly missed. */
   screen(setting: SystemSetting): JudgedSetting {
-    return this.#judged(setting, this.#simulate(setting.elections, { screens: true }));
+    return this.#judged(setting, { screens: true });
   }
 
   /** Evaluates a setting like `judge`, but on the smaller sample even if a goal depends on the simulation. */
   sketch(setting: SystemSetting): JudgedSetting {
-    return this.#judged(setting, this.#simulate(setting.elections, { crashes: CRASHES }));
+    return this.#judged(setting, { crashes: CRASHES });
   }
 
   /** Returns the goals on which a setting gets the given verdict. */
@@ -217,13 +218,21 @@ export class SystemJudge {
   }
 
   crash(rules: ElectionRules, run: Run): Verification {
-    const crashes = this.#simulate(rules, run);
-    return verificationOf(this.goal, ascending(crashes.endedMs), crashes);
+    return this.#verify(this.#simulate(rules, run));
+  }
+
+  /** Returns the split votes of a bad day if they make a setting's range fragile, or else null. */
+  fragileSplits({ elections, timing }: SystemSetting): number | null {
+    const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = timing;
+    if (!isNarrow(minMs, maxMs - minMs)) return null;
+    const sample = modelOf(onBadDay(this.cluster)).sample(elections);
+    const { split, crashes } = sample.take({ elections: this.#crashes, seed: FIXED_SEED });
+    return split > FRAGILE_SPLITS * crashes ? split / crashes : null;
   }
 
   /** Simulates a setting again, on random numbers that follow the request's seed and decide nothing. */
   check({ elections }: Pick<SystemSetting, 'elections'>): Verification {
-    return this.crash(elections, { seed: FIXED_SEED + 1 + this.request.seed });
+    return this.#failover(elections, { seed: FIXED_SEED + 1 + this.request.seed }).verified;
   }
 
   #failureCasesOf(cluster: ClusterDescription): FailureCases {
@@ -232,19 +241,43 @@ export class SystemJudge {
 
   #simulate(rules: ElectionRules, run: Run): Crashes {
     const { leader, down, screens = false, seed = FIXED_SEED, crashes = this.#crashes } = run;
-    const { clientLoadPerSecond } = asSimulated(this.cluster);
+    const { clientLoadPerSecond } = asSimulated(run.cluster ?? this.cluster);
     const sample = this.#model.sample(rules, seed, { clientLoadPerSecond, leader, ...(down && { down }) });
     const budgetEvents = patientBudget(this.cluster, rules);
     const size = { elections: crashes, seed, budgetEvents, mostCapped: MOST_CAPPED };
     return screens ? sample.screen(size, this.goal).crashes : sample.take(size);
   }
 
-  #judged(setting: SystemSetting, crashes: Crashes): JudgedSetting {
+  #verify(crashes: Crashes): Verification {
+    return verificationOf(this.goal, ascending(crashes.endedMs), crashes);
+  }
+
+  /** Simulates the crashes of an idle leader, and for a downtime goal those of a busy one too. The slower decides. */
+  #failover(
+    rules: ElectionRules,
+    run: Run,
+  ): { idle: Crashes; verified: Verification; forGoal?: GoalDowntime } {
+    const idle = this.#simulate(rules, run);
+    const verified = this.#verify(idle);
+    const isRuledOut = run.screens === true && Object.values(verified.verdicts).includes('fails');
+    if (this.goal.p99DowntimeMs === Infinity || rules.hasFailureDetector || isRuledOut)
+      return { idle, verified };
+    const [cluster = this.cluster] = busyAndIdle(this.cluster);
+    const busy = this.#simulate(rules, { ...run, cluster });
+    const isSlower = busy.p99Ms() > idle.p99Ms();
+    const deciding = isSlower ? withDowntimeOf(this.#verify(busy), verified) : verified;
+    const writesPerSecond = isSlower ? cluster.clientLoadPerSecond : 0;
+    return { idle, verified: deciding, forGoal: { p99Ms: deciding.p99DowntimeMs.value, writesPerSecond } };
+  }
+
+  /** @param failover the rules after a crash, if the servers' settings differ */
+  #judged(setting: SystemSetting, run: Run, failover = setting.elections): JudgedSetting {
     const { elections, timing } = setting;
-    const verified = verificationOf(this.goal, ascending(crashes.endedMs), crashes);
+    const { idle, verified, forGoal } = this.#failover(failover, run);
     const outlook: Outlook = {
       p50DowntimeMs: verified.p50DowntimeMs,
-      p99DowntimeMs: verified.p99DowntimeMs.value,
+      p99DowntimeMs: idle.p99Ms() < Infinity ? idle.p99Ms() : null,
+      ...(forGoal && { forGoal }),
       splitVotes: verified.splitVotes.value ?? 0,
       spurious: this.spurious(elections),
       survivesPauseMs: this.survivesPauseMs(elections),
@@ -261,6 +294,6 @@ export class SystemJudge {
         !this.reliesOnAppends(setting) &&
         GOAL_NAMES.every((name) => verdictOn(this.goal, name, outlook, verified) !== 'fails'),
     };
-    return { setting, point, verified, lostTermRate: crashes.lostTermRate.value ?? 0 };
+    return { setting, point, verified, lostTermRate: idle.lostTermRate.value ?? 0 };
   }
 }

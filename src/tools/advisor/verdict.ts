@@ -196,7 +196,7 @@ function changed(finding: Finding): Explained {
   const { system, present, advised, judge } = finding;
   const [from, to] = [present.point.outlook, advised.point.outlook];
   const pause = `the leader survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
-  const downtime = `the p99 downtime after a ${timedFailureOf(system)} ${changeInWords(from.p99DowntimeMs, to.p99DowntimeMs)}`;
+  const downtime = `the p99 downtime after a ${timedFailureOf(system)} ${changeInWords(valueOf(from, 'p99DowntimeMs'), valueOf(to, 'p99DowntimeMs'))}`;
   const problems = problemsOf(finding);
   const values = optionsInWords(advised.setting, present.setting);
   const growth = timeoutOf(advised.setting) / timeoutOf(present.setting);
@@ -338,7 +338,8 @@ function limitOf({ system, present, judge: { byHeartbeats: judge } }: Finding): 
   const stable = candidates.slice(candidates.findLastIndex((setting) => !judge.mayAdvise(setting)) + 1);
   const shortest = stable.find((setting) => judge.screen(setting).point.outlook.p99DowntimeMs !== null);
   if (shortest === undefined) return 'Even the longest timeouts would not keep a leader stable.';
-  const { p99DowntimeMs, splitVotes } = judge.judge(shortest).point.outlook;
+  const { outlook } = judge.judge(shortest).point;
+  const { splitVotes } = outlook;
   const splits = splitVotes > judge.goal.splitVotes ? ` and ${percent(splitVotes)} split votes` : '';
   const shorter = candidates[candidates.indexOf(shortest) - 1];
   const lossy = shorter && judge.isStable(shorter) && judge.lossyInstability(shorter);
@@ -347,7 +348,7 @@ function limitOf({ system, present, judge: { byHeartbeats: judge } }: Finding): 
       ? `within the limits of ${system.name}`
       : `that is stable with these inputs${lossy ? `, also ${failureCasesInWords([lossy])},` : ''}`;
   const subject = shortest.elections.appends && shorter ? 'On heartbeats alone, the' : 'The';
-  return `${subject} shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
+  return `${subject} shortest timeout ${which} gives a p99 downtime of ${duration(valueOf(outlook, 'p99DowntimeMs'))}${splits}.`;
 }
 
 /** Returns a sentence if the present setting is stable, but would not be on heartbeats alone. */

@@ -3,7 +3,7 @@ import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { longerThan } from '../../shared/delays/delayTail';
 import { siteLossWarning } from '../../shared/delays/siteLoss';
 import { writesPerDay } from '../../shared/predict/description';
-import { NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
+import { NO_LOST_HEARTBEAT, onlyFragileInWords, periodOf } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { sourceOf } from '../../shared/predict/evidence';
 import { failureCasesInWords } from '../../shared/predict/failureCase';
@@ -13,7 +13,7 @@ import { diskCanDepose, type ElectionRules } from '../../shared/systems/election
 import type { Configuration, RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import type { UnusedTimeouts } from './configuration/unusedTimeouts';
-import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
+import { candidatesFor, DEFAULT_SHAPE, scaledSetting, timeoutOf, wantedFor } from './candidates';
 import type { MixedSettings } from './configuration/mixedSettings';
 import { linkWarnings } from './linkWords';
 import { RARER_PER_TIMEOUT } from './observation';
@@ -34,6 +34,9 @@ export interface Finding extends UnusedTimeouts, Pick<Configuration, 'unsetVaria
 
 /** Fraction of failovers with a lost term that no goal covers, above which a warning is shown. */
 const NOTABLE_LOST_TERMS = 0.05;
+
+/** A range counts as narrowed below this share of its usual width. Rounding to ticks takes off less. */
+const NARROWED = 0.75;
 
 /** Returns warnings about gaps in the evidence and about risks that no goal covers. */
 export function warningsOf(found: Finding): readonly string[] {
@@ -59,10 +62,19 @@ export function givenUp(finding: Finding): string | null {
   const { judge, advised } = finding;
   if (!advised.point.feasible) return null;
   const left = judge.instabilitiesOf(advised.setting);
-  if (left.length === 0) return underPacketLoss(finding);
+  if (left.length === 0) return narrowedToFragile(finding) ?? underPacketLoss(finding);
   return judge.goal.p99DowntimeMs < Infinity
     ? `For your downtime goal, this advice gives up a stable leader ${failureCasesInWords(left)}.`
     : `No setting keeps a stable leader ${failureCasesInWords(left)}.`;
+}
+
+/** A system's own proportions are its makers' choice, so only a range that the advice narrows counts as fragile. */
+function narrowedToFragile({ system, judge, present, advised: { setting } }: Finding): string | null {
+  const usual = scaledSetting(system, system.installed, timeoutOf(setting) / timeoutOf(system.installed));
+  const isNarrowed =
+    setting !== present.setting && wantedFor(setting).widthMs < NARROWED * wantedFor(usual).widthMs;
+  const splitVotes = isNarrowed ? judge.fragileSplits(setting) : null;
+  return splitVotes === null ? null : onlyFragileInWords(setting.inShort, percent(splitVotes));
 }
 
 /** Gives the elections that packet loss may cause once a site or a node is lost, and the setting that rules them out. */

@@ -1,4 +1,4 @@
-import { DEFAULT_TIMEOUTS, type AdviceRequest } from '../../shared/predict/advice';
+import { DEFAULT_TIMEOUTS, goalsInForce, type AdviceRequest } from '../../shared/predict/advice';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
 import { usesWriteRate } from '../../shared/cluster/settings';
@@ -10,6 +10,11 @@ import { diskCanDepose, type ElectionRules } from '../../shared/systems/election
 import type { RaftSystem } from '../../shared/systems/system';
 import { NEW_TERMS_PER_DAY } from '../../lab/predict/spurious/stallModel';
 import { linkAssumptions } from './linkWords';
+
+const BUSY_AND_IDLE =
+  'The downtime goal must hold for an idle leader, and for one whose writes reset the followers’ timers.';
+
+const hasDowntimeGoal = (request: AdviceRequest): boolean => goalsInForce(request).p99DowntimeMs < Infinity;
 
 /** Describes each environment input and its source, such as measured or assumed. */
 function inputsOf(request: AdviceRequest): readonly string[] {
@@ -50,7 +55,7 @@ export function systemAssumptions(
   const { retransmits, keepsTimeout } = rules;
   return [
     ...inputsOf(request),
-    `${writeRateAssumption(request, diskCanDepose(rules))} ${system.slowDisk}`,
+    `${writeRateAssumption(request, diskCanDepose(rules) || (hasDowntimeGoal(request) && !rules.hasFailureDetector))} ${system.slowDisk}`,
     ...(keepsTimeout
       ? [
           `Followers pick their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} per day.`,
@@ -58,6 +63,7 @@ export function systemAssumptions(
       : []),
     linksInWords(retransmits),
     failureInWords(system.noticesCrash),
+    ...(hasDowntimeGoal(request) && !rules.hasFailureDetector ? [BUSY_AND_IDLE] : []),
   ];
 }
 
@@ -71,7 +77,7 @@ export function assumptionsOf(
     `Current range: ${rangeInWords(current)} (${sourceOf(evidence, 'range')}). Current heartbeat interval: ${current.heartbeatMs} ms (${sourceOf(evidence, 'heartbeat')}).`,
     ...inputsOf(request),
     linksInWords(transport === 'tcp' || withoutTraits?.traits.includes('transport')),
-    writeRateAssumption(request, usesWriteRate(describeAdvised(request))),
+    writeRateAssumption(request, usesWriteRate(describeAdvised(request)) || hasDowntimeGoal(request)),
     blockingWrites
       ? 'Every message waits for its sender’s earlier writes, heartbeats included.'
       : `A follower’s replies wait for its earlier writes. ${blockingWrites === false ? 'Heartbeats' : 'In the figures, heartbeats'} do not wait for the leader’s.`,
@@ -83,6 +89,7 @@ export function assumptionsOf(
       ? ['Lease reads stand in for CheckQuorum, so no leader steps down for lack of replies.']
       : []),
     failureInWords(false, request.environment.clientLoadPerSecond),
+    ...(hasDowntimeGoal(request) ? [BUSY_AND_IDLE] : []),
     'Downtime and split votes come from simulated crashes; spurious elections are calculated.',
   ];
 }

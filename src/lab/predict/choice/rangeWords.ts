@@ -25,6 +25,7 @@ import {
   goalInWords,
   leaderInWords,
   NO_LOST_HEARTBEAT,
+  onlyFragileInWords,
   settingInWords,
 } from '../../../shared/predict/adviceFigures';
 import type { CauseName } from '../../../shared/predict/causes';
@@ -264,9 +265,7 @@ function givenUp({ goal, recommended, withoutGoal, instabilities: { left } }: Fi
 
 function onlyFragile({ goal, recommended, badDay, isFragileAt }: Finding): string[] {
   if (goal.p99DowntimeMs === Infinity || !recommended.feasible || !isFragileAt(recommended)) return [];
-  return [
-    `Only a fragile range meets your downtime goal: on a bad day, ${rangeInWords(recommended)} splits ${splitVotesInWords(badDay)} of elections.`,
-  ];
+  return [onlyFragileInWords(rangeInWords(recommended), splitVotesInWords(badDay))];
 }
 
 function warnings({ goal, recommended, forSplitLimit, shortestMinMs, missed: all }: Finding): string[] {

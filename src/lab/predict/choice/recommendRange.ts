@@ -19,6 +19,7 @@ import {
   type Timeouts,
 } from '../../../shared/predict/advice';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
+import type { ClusterDescription } from '../../../shared/predict/description';
 import { curedInstabilities, type FailureCase, type Instability } from '../../../shared/predict/failureCase';
 import { isSameSetting } from '../../../shared/predict/sameSetting';
 import { unstatedTraits, type WithoutTraits } from '../../../shared/predict/unstatedTraits';
@@ -169,14 +170,15 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
   return { ...found, ...words };
 }
 
-/** Like `adviseRange`, with the width below which ranges are fragile. For a long minimum, that takes many simulations. */
+/** Like `adviseRange`, with the width below which ranges are fragile. */
 export function recommendRange(question: RangeQuestion, size?: SampleSize): Recommendation {
   const advice = adviseRange(question, size);
-  const { recommended, badDay } = advice;
-  return {
-    ...advice,
-    fragileWidthMs: badDay === null ? recommended.minMs : fragileWidthMs(recommended, question.cluster),
-  };
+  return { ...advice, fragileWidthMs: fragileWidthOf(advice, question.cluster) };
+}
+
+/** See `Recommendation.fragileWidthMs`. For a long minimum, it takes many simulations. */
+export function fragileWidthOf({ recommended, badDay }: RangeAdvice, cluster: ClusterDescription): number {
+  return badDay === null ? recommended.minMs : fragileWidthMs(recommended, cluster);
 }
 
 /** Returns the failure case to name as the reason for a change. A usual day with an unstated trait is the plainest. */

@@ -55,7 +55,7 @@ export const MEDIUM = partOfUsual(1 / 5);
  * Standard errors by which a small sample must clear a limit to decide alone. All ranges share their random numbers, so
  * one unlucky start would misjudge every one of them.
  */
-export const BEYOND_CHANCE = 3;
+export const BEYOND_CHANCE = 3.5;
 
 /** Returns the largest sample on which a search of this size explores. */
 export const explorerOf = (size: SampleSize): SampleSize => (size === ROUGH ? ROUGH : MEDIUM);

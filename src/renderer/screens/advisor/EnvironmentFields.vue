@@ -121,7 +121,7 @@ const stallField = computed(() =>
 );
 const load = computed({
   get: () => form.value.clientLoadPerSecond ?? 0,
-  set: (clientLoadPerSecond) => (form.value = { ...form.value, clientLoadPerSecond, assumesLoad: false }),
+  set: (clientLoadPerSecond) => (form.value = { ...form.value, clientLoadPerSecond }),
 });
 const preVote = field('preVote');
 const checkQuorum = computed({

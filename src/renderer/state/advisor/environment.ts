@@ -1,5 +1,6 @@
 import { same } from '../../../shared/basics/same';
 import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
+import { DEFAULT_SETTINGS } from '../../../shared/cluster/settings';
 import { statedTraits, type Traits } from '../../../shared/cluster/traits';
 import type { AdviceEnvironment, Timeouts } from '../../../shared/predict/advice';
 import {
@@ -51,8 +52,6 @@ export interface EnvironmentForm extends Readonly<Traits> {
   readonly leasesOnly?: true | undefined;
   /** Client commands per second of the user's own implementation. Defaults to none. */
   readonly clientLoadPerSecond?: number | undefined;
-  /** True if the client load is Live's demonstration load, and so no write rate that the user entered. */
-  readonly assumesLoad?: boolean | undefined;
   /** Current timeouts of the user's own implementation. If undefined, the default timeouts are assumed. */
   readonly current?: Timeouts | undefined;
   readonly writesPerSecond?: number | undefined;
@@ -106,8 +105,8 @@ export const FIRST_ENVIRONMENT: EnvironmentForm = {
   ...DATA_CENTRE,
   stallsPerDay: ASSUMED_STALLS.perDay,
   stallMs: ASSUMED_STALLS.duration.meanMs,
-  preVote: true,
-  checkQuorum: true,
+  preVote: DEFAULT_SETTINGS.preVote,
+  checkQuorum: DEFAULT_SETTINGS.checkQuorum,
 };
 
 /** Converts the form to the advice's environment and evidence. One-way latency is half the round-trip time. */
@@ -138,7 +137,7 @@ export function inputsOf(
       stall: files.stall ?? ifEntered('stalls', { delay: typed.stalls.duration }),
       loss: ifEntered('loss', typed.loss),
       writesPerSecond: ifEntered('writeRate', form.writesPerSecond),
-      hasLoad: clientLoadPerSecond > 0 && form.assumesLoad !== true,
+      loadPerSecond: clientLoadPerSecond,
       stallsPerDay: ifEntered('stallRate', form.stallsPerDay),
       observed,
       timing: TIMING_INPUTS.filter((input) => entered.includes(input)),

@@ -78,7 +78,7 @@ function withStalls(form: EnvironmentForm, { perDay, duration }: Stalls): Enviro
 
 /** Copies every setting that Live's prediction depends on to the form. Stalls that Live only assumes are not copied. */
 export function withLiveSettings(form: EnvironmentForm, live: WantedCluster): EnvironmentForm {
-  const { environment, current, assumed } = advisedCluster(live);
+  const { environment, current } = advisedCluster(live);
   const { persist, preVote, checkQuorum, leasesOnly, clientLoadPerSecond, writesPerSecond } = environment;
   const networked = withEntered(withFile(withLiveNetwork(form, live), 'write', null), ...TIMING_INPUTS);
   const unstated = {
@@ -88,7 +88,6 @@ export function withLiveSettings(form: EnvironmentForm, live: WantedCluster): En
     checkQuorum,
     leasesOnly,
     clientLoadPerSecond,
-    assumesLoad: assumed.writesPerSecond,
     writesPerSecond: undefined,
     current,
   };

@@ -9,7 +9,7 @@ import {
 } from '../../../shared/predict/advice';
 import type { LoggedPauses } from '../../../shared/predict/evidence';
 import { networkRemarks, timingRemarks } from '../../../shared/predict/liveCluster';
-import type { SystemId } from '../../../shared/systems';
+import { switchesOf, type SystemId } from '../../../shared/systems';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useTuningStore } from '../tuning/tuningStore';
@@ -176,7 +176,7 @@ export function useAdvisorInputs() {
     const observation = perDay === null ? undefined : { perDay, ...(forMs !== null && { forMs }) };
     const logged = loggedPauses.value[id];
     const { environment, evidence } = inputsOf(
-      { ...withTraits(form.value, {}), clientLoadPerSecond: 0 },
+      { ...withTraits(form.value, {}), ...switchesOf(id), clientLoadPerSecond: 0 },
       observation,
     );
     return {

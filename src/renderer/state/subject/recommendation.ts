@@ -1,5 +1,4 @@
 import { asSentence, rangeInWords } from '../../../shared/basics/format';
-import { NO_LOAD } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
@@ -12,9 +11,9 @@ import {
   type Timeouts,
 } from '../../../shared/predict/advice';
 import { adviceEnvironmentOf } from '../../../shared/predict/adviceEnvironment';
-import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
+import { clusterQuestion } from '../../../shared/predict/adviceInputs';
 import { JITTER } from '../../../shared/predict/caveatWords';
-import { describeCluster } from '../../../shared/predict/description';
+import { describeCluster, withoutLoad } from '../../../shared/predict/description';
 import type { FailureCase } from '../../../shared/predict/failureCase';
 import { firstFixInWords } from '../../../shared/predict/firstFix';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
@@ -109,11 +108,7 @@ export async function systemRecommendation(
 ): Promise<LiveRecommendation> {
   const present = systemSetting(system, settings);
   if ('problem' in present) throw new Error(present.problem);
-  const cluster = describeCluster({
-    ...settings,
-    ...NO_LOAD,
-    persist: settings.persist ?? ASSUMED_CONDITIONS.persist,
-  });
+  const cluster = withoutLoad(describeCluster({ ...settings, system }));
   const { goal, statedGoals } = clusterQuestion(cluster, target);
   const environment = adviceEnvironmentOf(cluster);
   // A system without timeout options has no configuration to read.

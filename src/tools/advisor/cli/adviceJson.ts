@@ -1,14 +1,25 @@
 import type { Advice, AdviceBase, Alternative } from '../../../shared/predict/advice';
+import { firstFixInWords } from '../../../shared/predict/firstFix';
 import { improvementsAsJson } from '../../../shared/predict/improvement';
 import type { JudgedSetting, SystemAdvice } from '../../../shared/predict/systemAdvice';
 
 const HOURS_A_DAY = 24;
 
 export function adviceAsJson(advice: Advice, systems: readonly SystemAdvice[]): string {
-  const { current, forSplitLimit, trade, warnings, why } = advice;
-  const keys = keysOf({ ...advice, why: [...warnings, trade, ...why] }, systems);
+  const { current, forSplitLimit, firstFix, trade, warnings, why } = advice;
+  const keys = keysOf(
+    {
+      ...advice,
+      why: [...(firstFix === null ? [] : [`${firstFixInWords(firstFix)}.`]), ...warnings, trade, ...why],
+    },
+    systems,
+  );
   const improvements = improvementsAsJson(advice.improvements, advice.recommended);
-  return JSON.stringify({ ...keys, current, forSplitLimit, ...advice.caveats, improvements }, null, 2);
+  return JSON.stringify(
+    { ...keys, current, forSplitLimit, firstFix, ...advice.caveats, improvements },
+    null,
+    2,
+  );
 }
 
 /** Formats a system's advice as JSON with the keys of `adviceAsJson`, using only values that the system accepts. */

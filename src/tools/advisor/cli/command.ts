@@ -1,20 +1,10 @@
-import { computeAdvice } from '../computeAdvice';
-import { systemAdvice, systemAlternatives } from '../systemAdvice';
+import { LabError } from '../../../shared/basics/errors';
+import { percentTick, plural } from '../../../shared/basics/format';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
-import {
-  ASSUMED_STALLS,
-  MAX_STALLS_PER_DAY,
-  MAX_WRITES_PER_SECOND,
-} from '../../../shared/cluster/machineSettings';
-import {
-  adviceEnvironmentSchema,
-  ASSUMED_WRITES_PER_SECOND,
-  DEFAULT_GOAL,
-  FAILOVER_GOALS,
-  MAX_LOSS,
-  timeoutsOf,
-  type AdviceRequest,
-} from '../../../shared/predict/advice';
+import { DEFAULT_SETTINGS } from '../../../shared/cluster/settings';
+import { worstOf } from '../../../shared/delays/linkFiles';
+import { parsePlaces } from '../../../shared/delays/placesText';
+import { adviceEnvironmentSchema, FEWEST_NODES, MAX_LOSS } from '../../../shared/predict/advice';
 import {
   ASSUMED_CONDITIONS,
   checkMeasuredLoss,
@@ -22,140 +12,70 @@ import {
   resolveInputs,
 } from '../../../shared/predict/adviceInputs';
 import { withSiteLinks } from '../../../shared/predict/adviceLinks';
-import { MAX_ELECTIONS_PER_DAY, TIMING_INPUTS, type Observation } from '../../../shared/predict/evidence';
-import { withTraits } from '../../../shared/cluster/traits';
-import { formatDistribution } from '../../../shared/delays/distribution';
-import { worstOf } from '../../../shared/delays/linkFiles';
-import { parsePlaces } from '../../../shared/delays/placesText';
-import { LabError } from '../../../shared/basics/errors';
-import { MAX_NODES } from '../../../shared/basics/ids';
-import { SYSTEMS, systemIdSchema, type SystemId } from '../../../shared/systems';
+import { MAX_ELECTIONS_PER_DAY, type Observation } from '../../../shared/predict/evidence';
+import { switchesOf, SYSTEMS, systemIdSchema, type SystemId } from '../../../shared/systems';
 import { command, nothing } from '../../../terminal/commandLine/command';
 import {
   choice,
+  describeDefault,
   grouped,
-  integer,
   milliseconds,
   number,
-  onOff,
-  share,
   text,
-  describeDefault,
-  withDefault,
   type Values,
 } from '../../../terminal/commandLine/flag';
-import { checked } from '../../../terminal/flags/checked';
-import { plural } from '../../../shared/basics/format';
-import { clusterSizeIn } from '../configuration/clusterSize';
-import { configurationIn } from './configurationFlag';
-import { delayWithFacts, isFromFile } from '../../../terminal/flags/delay';
-import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
-import { clusterOf, seed } from '../../../terminal/flags/experiment';
-import { refuseTraits, requireSwitch, SWITCHES } from '../../../terminal/flags/systemSwitches';
 import { typedName } from '../../../terminal/commandLine/words';
-import { json } from '../../../terminal/flags/output';
-import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
-import { jittered, latencyOf, LINK_FLAGS, noteUnusedP99 } from './linkFlags';
-import { adviceAsText, systemAdviceAsText } from './printedAdvice';
+import { checked } from '../../../terminal/flags/checked';
+import { filesOfFlags } from '../../../terminal/flags/settings';
+import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
+import { refuseTraits, requireSwitch, SWITCHES } from '../../../terminal/flags/systemSwitches';
 import { note, print } from '../../../terminal/io/output';
-import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 import { predictionProgress } from '../../../terminal/io/predictionProgress';
+import { clusterSizeIn } from '../configuration/clusterSize';
+import { systemAdvice, systemAlternatives, type SystemRequest } from '../systemAdvice';
+import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
+import { answerTo } from './answer';
+import { configurationIn } from './configurationFlag';
+import { jittered, noteUnusedP99, ROUND_TRIP_FLAGS } from './linkFlags';
+import { adviceAsText, systemAdviceAsText } from './printedAdvice';
+import { predictionAsJson } from './printedPrediction';
+import { ASSUMED_FOR_SYSTEMS, GOAL_FLAGS, goalsOf, QUESTION_FLAGS, type Texts } from './questionFlags';
+import { inputsOf } from './statedCluster';
 
 const EXIT_INFEASIBLE = 1;
 
-const FLAGS = {
-  ...grouped('System', {
-    for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
-    present: describeDefault(
-      'the system’s defaults',
-      text('<config>', 'Current configuration, as text or a file'),
-    ),
-    electionsPerDay: number(
-      'elections',
-      { min: 0, max: MAX_ELECTIONS_PER_DAY },
-      'Observed unplanned elections per day',
-    ),
-    observedFor: milliseconds(
-      { min: 1000, max: 3650 * MS_PER_DAY },
-      'Observation period, such as 10m or 30d',
-    ),
-  }),
-  ...grouped('Goal', {
-    goalP99: describeDefault(
-      'no limit',
-      milliseconds({ min: 5, max: 120_000 }, 'Maximum p99 downtime after a leader crash, ms'),
-    ),
-    maxSpuriousPerDay: withDefault(
-      number('elections', { min: 1e-9, max: 100_000 }, 'Maximum elections per day against a healthy leader'),
-      DEFAULT_GOAL.spuriousPerDay,
-    ),
-    maxSplit: describeDefault(
-      'no limit',
-      share({ min: 1e-6, max: 1 }, 'Maximum fraction of crashes with a split vote'),
-    ),
-    maxHeartbeats: describeDefault(
-      'no limit',
-      number(
-        'heartbeats per second',
-        { min: 0.1, max: 100_000 },
-        'Maximum heartbeats per second from the leader, in total to all followers: 5 nodes with a heartbeat of 100 ms need 40',
-      ),
-    ),
-  }),
-  ...grouped('Cluster', {
-    nodes: describeDefault(
-      'from --present, else 5',
-      integer({ min: 3, max: MAX_NODES }, 'Number of servers (with --places, one per site)'),
-    ),
-    electionTimeout: {
-      ...CLUSTER_FLAGS.electionTimeout,
-      about: 'Without --for: the range in use, ms. Its minimum is kept where possible',
-    },
-    heartbeat: {
-      ...CLUSTER_FLAGS.heartbeat,
-      about: 'Without --for: the heartbeat interval in use, in ms or as a percentage of the minimum timeout',
-    },
-  }),
-  ...LINK_FLAGS,
-  ...grouped('Disk and timing', {
-    persist: describeDefault(
-      `${formatDistribution(ASSUMED_WRITE)}; with --for ${formatDistribution(ASSUMED_CONDITIONS.persist)}`,
-      delayWithFacts('write', 'Log sync latency, ms, or empirical:FILE with metrics or fio output'),
-    ),
-    writeRate: describeDefault(
-      `from the metrics, else ${ASSUMED_WRITES_PER_SECOND}`,
-      number(
-        'syncs per second',
-        { min: 0, max: MAX_WRITES_PER_SECOND },
-        'Log syncs per second on each server',
-      ),
-    ),
-  }),
-  ...grouped('Network', {
-    loss: describeDefault(
-      'from the ping output, else 0',
-      share({ min: 0, max: MAX_LOSS }, 'Probability that a message is lost'),
-    ),
-  }),
-  ...grouped('Disk and timing', {
-    stallsPerDay: describeDefault(
-      `from the log, else ${ASSUMED_STALLS.perDay}`,
-      number('stalls', { min: 0, max: MAX_STALLS_PER_DAY }, 'Stalls per day on each node'),
-    ),
-    stall: describeDefault(
-      formatDistribution(ASSUMED_STALLS.duration),
-      delayWithFacts('stall', 'Stall duration, ms, or empirical:FILE with a log'),
-    ),
-  }),
-  ...grouped('Cluster', {
-    preVote: onOff('Disable PreVote', true),
-    checkQuorum: onOff('Disable CheckQuorum', true),
-  }),
-  transport: CLUSTER_FLAGS.transport,
-  blockingWrites: CLUSTER_FLAGS.blockingWrites,
-  seed: withDefault(seed, 1),
-  json,
-};
+const SYSTEM_FLAGS = grouped('System', {
+  for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
+  present: describeDefault(
+    'the system’s defaults',
+    text('<config>', 'Current configuration, as text or a file'),
+  ),
+  electionsPerDay: number(
+    'elections',
+    { min: 0, max: MAX_ELECTIONS_PER_DAY },
+    'Observed unplanned elections per day',
+  ),
+  observedFor: milliseconds({ min: 1000, max: 3650 * MS_PER_DAY }, 'Observation period, such as 10m or 30d'),
+});
+
+const FLAGS = withSystemDefaults(
+  { ...SYSTEM_FLAGS, ...QUESTION_FLAGS },
+  {
+    ...ASSUMED_FOR_SYSTEMS,
+    nodes: `from --present, else ${DEFAULT_SETTINGS.nodes}`,
+    electionTimeout: 'from --present',
+    heartbeat: 'from --present',
+    load: undefined,
+  },
+  '--for',
+);
+
+/** The keys of the flags that the advice for a system takes. */
+const FOR_SYSTEMS = [
+  ...Object.keys({ ...SYSTEM_FLAGS, ...GOAL_FLAGS, ...ROUND_TRIP_FLAGS }),
+  ...['nodes', 'places', 'latency', 'jitter', 'loss', 'persist', 'writeRate', 'stall', 'stallsPerDay'],
+  ...[...SWITCHES, 'seed', 'json'],
+];
 
 const ENTER_STALLS = 'enter the pauses that cause the elections: --stall MS and --stalls-per-day N';
 /** The flags that need --for, each with what to enter instead. */
@@ -175,16 +95,14 @@ export const advise = command({
     'advise --nodes 3 --latency 15 --election-timeout 300-600',
     'advise --places us-east+us-east+london --goal-p99 3000',
   ],
-  run: printAdvice,
+  run(flags, _, __, ___, texts) {
+    const isFeasible =
+      flags.for === undefined ? printRange(flags, texts) : printVerdict(flags, texts, flags.for);
+    return isFeasible ? 0 : EXIT_INFEASIBLE;
+  },
 });
 
-function printAdvice(flags: Values<typeof FLAGS>): number {
-  noteUnusedP99(flags);
-  const isFeasible = flags.for === undefined ? printRange(flags) : printVerdict(flags, flags.for);
-  return isFeasible ? 0 : EXIT_INFEASIBLE;
-}
-
-function printRange(flags: Values<typeof FLAGS>): boolean {
+function printRange(flags: Values<typeof FLAGS>, texts: Texts): boolean {
   for (const [key, instead] of ONLY_FOR_SYSTEMS) {
     if (flags[key] === undefined) continue;
     throw new LabError(
@@ -192,25 +110,24 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
       `${typedName(key)} needs --for with the name of your system. For your own implementation, ${instead}.`,
     );
   }
-  const { electionTimeout, heartbeat, transport, blockingWrites } = flags;
-  const current =
-    (electionTimeout ?? heartbeat) === undefined
-      ? undefined
-      : timeoutsOf(clusterOf({ electionTimeout, heartbeat }));
-  const request = requestOf(flags, { ...ASSUMED_CONDITIONS, persist: ASSUMED_WRITE });
-  const environment = withTraits(request.environment, clusterOf({ transport, blockingWrites }));
-  const withProgress = predictionProgress();
-  const advice = withProgress(() => computeAdvice({ ...request, environment, current }));
-  const ofSystems = requestOf(flags);
-  const systems = flags.json
-    ? systemIdSchema.options.map((system) => withProgress(() => systemAdvice({ ...ofSystems, system })))
-    : [];
-  const files = [flags.latency, flags.persist, ...(flags.places?.files ?? [])].filter(isFromFile);
-  print(flags.json ? adviceAsJson(advice, systems) : adviceAsText(advice, files));
-  return advice.recommended.feasible;
+  if (flags.loss === undefined) checkMeasuredLoss(worstOf(filesOfFlags(flags)));
+  const answer = answerTo(flags, texts, undefined, true);
+  const advice = flags.json ? answer.advice() : null;
+  if (!flags.json) print(adviceAsText(answer));
+  else if (advice === null) print(predictionAsJson(answer.prediction, answer.asked, null));
+  else {
+    const { writesPerSecond, assumed } = answer.asked.cluster;
+    const withLoad = assumed.writesPerSecond ? flags : { ...flags, writeRate: String(writesPerSecond) };
+    const withProgress = predictionProgress();
+    const systems = systemIdSchema.options.map((system) =>
+      withProgress(() => systemAdvice(requestOf(withLoad, system))),
+    );
+    print(adviceAsJson(advice, systems));
+  }
+  return answer.range?.recommended.feasible ?? true;
 }
 
-function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
+function printVerdict(flags: Values<typeof FLAGS>, texts: Texts, system: SystemId): boolean {
   if ((flags.electionTimeout ?? flags.heartbeat) !== undefined) {
     const { name, needs, installed } = SYSTEMS[system];
     const instead =
@@ -223,16 +140,27 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
     );
   }
   refuseTraits(system, flags);
-  for (const key of SWITCHES) if (!flags[key]) requireSwitch(system, key, false);
+  const stranger = [...texts.keys()].find((key) => !FOR_SYSTEMS.includes(key));
+  if (stranger !== undefined)
+    throw new LabError(
+      'bad-argument',
+      `${typedName(stranger)} does not apply with --for. ${insteadOf(stranger, system)}`,
+    );
+  for (const key of SWITCHES) if (flags[key] !== undefined) requireSwitch(system, key, flags[key] === 'on');
+  noteUnusedP99(flags);
   const present = flags.present === undefined ? undefined : presentOf(flags.present);
-  const request = {
-    ...requestOf({ ...flags, nodes: flags.nodes ?? votersIn(system, present, flags) }),
-    system,
-    present,
-  };
+  const nodes = flags.nodes ?? votersIn(system, present, flags)?.toString();
+  const request = { ...requestOf({ ...flags, nodes }, system), present };
   const advice = predictionProgress()(() => systemAdvice(request));
   print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
   return advice.advised.point.feasible;
+}
+
+function insteadOf(key: string, system: SystemId): string {
+  if (key === 'load' || key === 'clients') return 'For the rate of writes, use --write-rate N.';
+  return ['down', 'leader', 'nodeTimeout', 'trials'].includes(key)
+    ? `For the figures of one setting, run raft-lab predict --system ${system} ${typedName(key)}.`
+    : 'To see its effect on the built-in nodes, leave out --for.';
 }
 
 /**
@@ -268,50 +196,35 @@ function presentOf(given: string): string | undefined {
   return undefined;
 }
 
-function requestOf(flags: Values<typeof FLAGS>, assumed = ASSUMED_CONDITIONS): AdviceRequest {
-  const { persist, stall, loss, stallsPerDay, preVote, checkQuorum } = flags;
-  const stated = { p99DowntimeMs: flags.goalP99, splitVotes: flags.maxSplit };
-  const links = flags.places?.files ?? [];
-  if (loss === undefined) checkMeasuredLoss(worstOf([flags.latency, ...links]));
-  checkStallRate(stall, stallsPerDay);
+function requestOf(flags: Values<typeof FLAGS>, system: SystemId): SystemRequest {
+  const inputs = { ...inputsOf(flags), observed: observationOf(flags) };
   const places = parsePlaces(flags.places?.text ?? '');
-  const { conditions, evidence } = resolveInputs(
-    {
-      latency: latencyOf(flags),
-      links,
-      hasNodeCount: flags.nodes !== undefined || places !== null,
-      persist,
-      stall,
-      loss,
-      stallsPerDay,
-      writesPerSecond: flags.writeRate,
-      observed: observationOf(flags),
-      timing: TIMING_INPUTS.filter(
-        (input) => flags[input === 'range' ? 'electionTimeout' : input] !== undefined,
-      ),
-    },
-    assumed,
-  );
-  const linked = withSiteLinks({
-    environment: checked(adviceEnvironmentSchema, {
-      nodes: flags.nodes ?? places?.sites.length ?? 5,
-      ...(places && { places }),
-      ...conditions,
-      preVote,
-      checkQuorum,
-    }),
-    evidence,
+  const nodes = Number(flags.nodes ?? places?.sites.length ?? DEFAULT_SETTINGS.nodes);
+  if (flags.nodes !== undefined && nodes < FEWEST_NODES)
+    throw new LabError(
+      'bad-argument',
+      `--nodes must be at least ${FEWEST_NODES}: with fewer, no other server can take over.`,
+    );
+  if (inputs.loss === undefined) checkMeasuredLoss(worstOf(filesOfFlags(flags)));
+  else if (inputs.loss > MAX_LOSS)
+    throw new LabError(
+      'bad-argument',
+      `--loss must be at most ${percentTick(MAX_LOSS)}: no timeout compensates for more.`,
+    );
+  checkStallRate(inputs.stall, inputs.stallsPerDay);
+  const { conditions, evidence } = resolveInputs(inputs, ASSUMED_CONDITIONS);
+  const environment = checked(adviceEnvironmentSchema, {
+    nodes,
+    ...(places && { places }),
+    ...conditions,
+    ...switchesOf(system),
   });
+  const linked = withSiteLinks({ environment, evidence });
   return {
-    goal: {
-      p99DowntimeMs: stated.p99DowntimeMs ?? DEFAULT_GOAL.p99DowntimeMs,
-      spuriousPerDay: flags.maxSpuriousPerDay,
-      splitVotes: stated.splitVotes ?? DEFAULT_GOAL.splitVotes,
-      heartbeatsPerSecond: flags.maxHeartbeats ?? null,
-    },
-    statedGoals: FAILOVER_GOALS.filter((name) => stated[name] !== undefined),
+    ...goalsOf(flags),
     environment: jittered(linked.environment, flags),
     evidence: linked.evidence,
+    system,
     seed: flags.seed,
   };
 }

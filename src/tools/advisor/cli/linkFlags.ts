@@ -1,6 +1,6 @@
 import { LabError } from '../../../shared/basics/errors';
 import { whyNoTail } from '../../../shared/delays/delayTail';
-import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
+import { LONGEST_DELAY_MS, parseDistribution } from '../../../shared/delays/distribution';
 import { withJitter } from '../../../shared/delays/jitter';
 import type { LinkedServers } from '../../../shared/delays/places';
 import { ASSUMED_ROUND_TRIP_MS, oneWay, type DelayInput } from '../../../shared/predict/adviceInputs';
@@ -12,9 +12,9 @@ import {
   type Flag,
   type Values,
 } from '../../../terminal/commandLine/flag';
-import { delayWithFacts } from '../../../terminal/flags/delay';
-import { JITTER_FLAG, requireJitterFits } from '../../../terminal/flags/jitter';
-import { PLACES_FLAG } from '../../../terminal/flags/places';
+import type { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
+import type { GivenText } from '../../../terminal/flags/delay';
+import { requireJitterFits } from '../../../terminal/flags/jitter';
 import { note } from '../../../terminal/io/output';
 
 const DELAYS = { min: 0, max: LONGEST_DELAY_MS };
@@ -32,12 +32,10 @@ function roundTripFlag(about: string): Flag<number | undefined> {
   return { ...plain, read };
 }
 
-/** The flags of `advise` that set the delay of the links. */
-export const LINK_FLAGS = grouped('Network', {
-  places: PLACES_FLAG,
-  roundTrip: describeDefault(
-    String(ASSUMED_ROUND_TRIP_MS),
-    roundTripFlag('Median round trip between servers (with --places, within a site), ms'),
+/** The flags that set the delay of the links as a round trip, in place of `--latency`. */
+export const ROUND_TRIP_FLAGS = grouped('Network', {
+  roundTrip: roundTripFlag(
+    'Median round trip between servers (with --places, within a site), ms, in place of --latency',
   ),
   roundTripP99: describeDefault(
     'twice the median',
@@ -45,18 +43,20 @@ export const LINK_FLAGS = grouped('Network', {
       '99th percentile of the round trip, ms. Links between sites get the same excess over their median',
     ),
   ),
-  latency: delayWithFacts(
-    'latency',
-    'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
-  ),
-  jitter: JITTER_FLAG,
 });
 
-type LinkValues = Values<typeof LINK_FLAGS>;
+type LinkValues = Values<
+  typeof ROUND_TRIP_FLAGS & Pick<typeof CLUSTER_FLAGS, 'latency' | 'jitter' | 'places'>
+>;
+
+/** Returns a delay flag's value with the facts of its file, if it has one. */
+export function delayInputOf(given: GivenText | undefined): DelayInput | undefined {
+  return given && (given.files[0] ?? { delay: parseDistribution(given.text) });
+}
 
 /** @throws LabError `bad-argument` if the flags contradict each other */
 export function latencyOf({ latency, roundTrip, roundTripP99, jitter }: LinkValues): DelayInput | undefined {
-  if (roundTrip === undefined && roundTripP99 === undefined) return latency;
+  if (roundTrip === undefined && roundTripP99 === undefined) return delayInputOf(latency);
   if (latency !== undefined) {
     throw new LabError(
       'bad-argument',

@@ -1,26 +1,23 @@
 import { stabilityRules } from '../../../lab/predict/electionRules';
 import { survivesPauseMs } from '../../../lab/predict/spurious/stallModel';
 import type { Episode } from '../../../shared/delays/pingEpisode';
-import type { RangeAdvice } from '../../../shared/predict/advice';
 import type { ClusterDescription } from '../../../shared/predict/description';
 import { episodeWarning } from '../../../shared/predict/episodeWarning';
 import { note } from '../../../terminal/io/output';
 
 /**
- * Warns if an episode of slow pings outlasts the pause that the given settings or the recommended range survive.
+ * Warns if an episode of slow pings outlasts the pause that the given settings survive.
  *
  * @param rules those of a system that is only modelled
  */
 export function noteEpisode(
   episode: Episode,
   cluster: ClusterDescription,
-  recommendation: RangeAdvice | null,
   rules = stabilityRules(cluster),
 ): void {
   const warning = episodeWarning(episode, {
     stall: cluster.stalls.duration,
-    currentPauseMs: recommendation?.current.outlook.survivesPauseMs,
-    survivesPauseMs: recommendation?.recommended.outlook.survivesPauseMs ?? survivesPauseMs(rules),
+    survivesPauseMs: survivesPauseMs(rules),
   });
   if (warning !== null) note(warning);
 }

@@ -18,10 +18,9 @@ import {
 import { modelledCluster } from '../../../terminal/flags/modelledSystem';
 import { NODE_TIMEOUT_FLAG } from '../../../terminal/flags/nodeTimeout';
 import { refuseTraits } from '../../../terminal/flags/systemSwitches';
+import type { Texts } from './questionFlags';
 
 /** This file reads the cluster of `predict --system`, and refuses what a system's model does not take. */
-
-type Texts = ReadonlyMap<string, readonly string[]>;
 
 const BUILT_IN_ONLY = ['timerNoise', 'timerQuantum', 'timerPhase', 'candidateTimeout'];
 /** The flags that a command for the built-in nodes takes from the system's setting, instead of as typed. */
@@ -63,7 +62,9 @@ function equalMembers(id: SystemId, flags: Values<typeof CLUSTER_FLAGS>, texts: 
     );
   // `clusterOf` would refuse the flags that only a measurement of this system lacks, in a measurement's words.
   const omitted = Object.fromEntries([...BUILT_IN_ONLY, 'leader', 'persist'].map((key) => [key, undefined]));
-  const settings = clusterOf({ ...flags, ...omitted, system });
+  // A measurement sends commands by default, but a prediction is for an idle leader, as the advice is.
+  const load = flags.load ?? (flags.clients === undefined ? '0' : undefined);
+  const settings = clusterOf({ ...flags, ...omitted, load, system });
   const setting = systemSetting(system, settings);
   if ('problem' in setting) throw new LabError('bad-argument', setting.problem);
   return { setting, settings };

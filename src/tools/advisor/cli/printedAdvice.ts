@@ -1,35 +1,35 @@
-import { failuresCommand } from '../../../lab/report/failuresCommand';
 import {
   adviceEvidence,
-  adviceTrade,
   assumptionSection,
   environmentInWords,
   judgedSettings,
-  recommendationLead,
   systemSection,
   verdictBlocks,
 } from '../../../shared/blocks/adviceBlocks';
 import { text } from '../../../shared/blocks/blocks';
 import { siteSections } from '../../../shared/blocks/siteBlocks';
-import type { NamedFile } from '../../../shared/delays/linkFiles';
 import { constantPairs } from '../../../shared/delays/places';
-import type { Advice, AdviceBase } from '../../../shared/predict/advice';
-import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
-import { isAssumedHeartbeat } from '../../../shared/predict/adviceFigures';
+import type { AdviceBase } from '../../../shared/predict/advice';
+import { caveatsInWords } from '../../../shared/predict/caveatWords';
+import { isSameSetting } from '../../../shared/predict/sameSetting';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { blocksAsText } from '../../../terminal/io/blockLines';
+import type { Answer } from './answer';
+import { answerBlocks, predictionAsText } from './printedPrediction';
 
-/** @param files the files from which the request's delays were read */
-export function adviceAsText(advice: Advice, files: readonly NamedFile[]): string {
+/** Formats the answer of `predict`, followed by the evidence for its range. */
+export function adviceAsText({ prediction, asked, advice: withEvidence }: Answer): string {
+  const advice = withEvidence();
+  if (advice === null) return predictionAsText(prediction, asked, null);
+  const { current, recommended, caveats, assumptions } = advice;
   return blocksAsText([
-    recommendationLead(advice, isAssumedHeartbeat(advice.request, advice.recommended.heartbeatMs)),
-    text(environmentInWords(advice.request), 'soft'),
+    answerBlocks(prediction, asked, advice),
+    text(isSameSetting(recommended, current) ? [] : caveatsInWords(caveats, recommended), 'warn'),
     text(
-      'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
+      'This range is for your own implementation. For etcd, Consul or another system, run raft-lab advise --for <system>.',
     ),
-    adviceTrade(advice, failuresCommand(describeAdvised(advice.request), files, advice)),
     adviceEvidence(advice),
-    assumptionSection({ assumptions: [...advice.assumptions, ...spreadHint(advice)] }),
+    assumptionSection({ assumptions: [...assumptions, ...spreadHint(advice, '')] }),
   ]);
 }
 
@@ -52,15 +52,16 @@ export function systemAdviceAsText(advice: SystemAdvice): string {
     verdictBlocks(advice, text(assumed, 'soft')),
     judgedSettings(advice).map(({ block }) => block),
     siteSections(advice.leaders),
-    assumptionSection({ assumptions: [...advice.assumptions, ...hint, ...spreadHint(advice)] }),
+    assumptionSection({
+      assumptions: [...advice.assumptions, ...hint, ...spreadHint(advice, ', --latency empirical:FILE')],
+    }),
     systemSection(advice),
   ]);
 }
 
-function spreadHint({ request }: AdviceBase): string[] {
+/** @param other a further way, which the command has only for another system */
+function spreadHint({ request }: AdviceBase, other: string): string[] {
   return constantPairs(request.environment).length === 0
     ? []
-    : [
-        'For a spread between sites, add --round-trip MS with --round-trip-p99 MS, --latency empirical:FILE or --jitter MS.',
-      ];
+    : [`For a spread between sites, add --round-trip MS with --round-trip-p99 MS${other} or --jitter MS.`];
 }

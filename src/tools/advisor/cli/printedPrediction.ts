@@ -9,9 +9,13 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import { RETRANSMISSION_IN_WORDS } from '../../../shared/delays/retransmission';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import type { NamedFile } from '../../../shared/delays/linkFiles';
-import type { Improvement, RangeAdvice } from '../../../shared/predict/advice';
+import type { RangeAdvice, Recommendation } from '../../../shared/predict/advice';
 import type { EveryField } from '../../../shared/predict/description';
-import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
+import {
+  isAssumedHeartbeat,
+  NO_LOST_HEARTBEAT,
+  writeRateInWords,
+} from '../../../shared/predict/adviceFigures';
 import {
   hasNodeTimeouts,
   NO_RECOMMENDATION,
@@ -56,8 +60,9 @@ import { waitQuantile, type ElectionRules } from '../../../shared/systems/electi
 import { timedFailureOf } from '../../../shared/systems/system';
 import { clusterInWords, rateAsJson, summaryAsJson, winnersAsJson } from '../../../terminal/io/runSummary';
 import { blocksAsText } from '../../../terminal/io/blockLines';
+import type { RangeAnswer } from '../computeAdvice';
 
-interface Asked extends PredictQuestion {
+export interface Asked extends PredictQuestion {
   /** The part of `cluster` that `--json` has under that key. */
   readonly settings: ClusterSettings;
   readonly system?: SystemId | undefined;
@@ -68,7 +73,6 @@ interface Asked extends PredictQuestion {
   /** The files from which the cluster's delays were read. */
   readonly files: readonly NamedFile[];
   readonly caveats: RateCaveats;
-  readonly improvements: readonly Improvement[];
   /** How the simulated load differs from the stated one, if it does. */
   readonly loadCaveats: readonly string[];
   /** The warning on these timeouts, and its remedy, if any. */
@@ -76,46 +80,45 @@ interface Asked extends PredictQuestion {
 }
 
 /** Formats a prediction: the recommendation with its table if there is one, or else the figures of these settings. */
-export function predictionAsText(
-  prediction: Prediction,
-  asked: Asked,
-  recommendation: RangeAdvice | null,
-): string {
-  const { cluster, settings, system, rules } = asked;
+export function predictionAsText(prediction: Prediction, asked: Asked, range: RangeAnswer | null): string {
+  if (range !== null)
+    return blocksAsText([
+      answerBlocks(prediction, asked, range),
+      text(basisOf(prediction, asked, range), 'soft'),
+    ]);
+  const failure = timedFailureOf(asked.system === undefined ? {} : SYSTEMS[asked.system]);
+  return blocksAsText([
+    text(asked.warnings, 'warn'),
+    text(siteLossWarning(asked.cluster), 'warn'),
+    lead({ text: `Leader ${failure}`, detail: settingsInWords(asked) }),
+    figureBlocks(prediction, asked),
+    onDeafLeader(asked, null),
+  ]);
+}
+
+/** Builds the answer with which both `predict` and `advise` begin. */
+export function answerBlocks({ simulated }: Prediction, asked: Asked, range: RangeAnswer): Block[] {
+  const { settings } = asked;
+  return blocksOf(
+    text(asked.warnings, 'warn'),
+    recommendationLead(range, isAssumedHeartbeat(range.request, range.recommended.heartbeatMs)),
+    text(`Now: ${settingsInWords(asked)}`, 'soft'),
+    tradeBlocks(range, 'current', [
+      facts(winRows(predictedWins(simulated, asked), `Who wins at ${rangeInWords(settings)}`)),
+      caveatBlocks(asked),
+    ]),
+    onDeafLeader(asked, range),
+  );
+}
+
+function settingsInWords(asked: Asked): string {
+  const { settings, system, rules } = asked;
   const assumesHeartbeat = system === undefined && !asked.typed.has('heartbeat');
   const waits = rules && {
     electionTimeoutMinMs: waitQuantile(rules.follower, 0),
     electionTimeoutMaxMs: waitQuantile(rules.follower, 1),
   };
-  const setting = clusterInWords({ ...settings, ...waits }, assumedInWords(asked), { assumesHeartbeat }).join(
-    ' · ',
-  );
-  const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);
-  return blocksAsText([
-    text(asked.warnings, 'warn'),
-    text(siteLossWarning(cluster), 'warn'),
-    recommendation === null
-      ? [
-          lead({ text: `Leader ${failure}`, detail: setting }),
-          figureBlocks(prediction, asked),
-          onDeafLeader(asked, recommendation),
-        ]
-      : [
-          recommendationLead(
-            recommendation,
-            assumesHeartbeat && recommendation.recommended.heartbeatMs === settings.heartbeatMs,
-          ),
-          text(`Now: ${setting}`, 'soft'),
-          tradeBlocks({ ...recommendation, improvements: asked.improvements }, 'current', [
-            facts(
-              winRows(predictedWins(prediction.simulated, asked), `Who wins at ${rangeInWords(settings)}`),
-            ),
-            caveatBlocks(asked),
-          ]),
-          onDeafLeader(asked, recommendation),
-          text(basisOf(prediction, asked, recommendation), 'soft'),
-        ],
-  ]);
+  return clusterInWords({ ...settings, ...waits }, assumedInWords(asked), { assumesHeartbeat }).join(' · ');
 }
 
 /** The systems that the lab can run have no `rules` here, and their leaders all step down. */
@@ -157,7 +160,9 @@ function basisOf(
       ? ['The range is chosen on a larger sample, whatever --trials and --seed are.']
       : []),
     // Without CheckQuorum, the table of failures is the next step, and a terminal of 24 lines has room for only one.
-    ...(cluster.checkQuorum ? ['To set goals, use raft-lab advise. For the formulas, add --trials 0.'] : []),
+    ...(cluster.checkQuorum
+      ? ['For a downtime goal, add --goal-p99 MS. For the formulas, add --trials 0.']
+      : []),
   ];
 }
 
@@ -208,7 +213,7 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
   return section(
     { text: 'Simulated', detail: `${summary.trials} elections · ideal machine · seed ${asked.seed}` },
     facts([
-      ...notes('', ideals(asked.settings)),
+      ...notes('', [...constantLinks(asked.settings), ...ideals(asked.settings)]),
       ['Split-vote rate', rateCell(summary.splitVoteRate)],
       lostTermRate !== undefined && ['Lost-term rate', rateCell(lostTermRate, 'any cause')],
       ...winRows(predictedWins({ summary }, asked)),
@@ -252,6 +257,13 @@ function assumedInWords(asked: Asked): string[] {
   ];
 }
 
+/** A recommendation has a warning of its own on this. */
+function constantLinks(settings: ClusterSettings): string[] {
+  return constantPairs(settings).length > 0
+    ? ['Round trips between sites are assumed constant. To let them vary, add --jitter.']
+    : [];
+}
+
 /** Returns caveats for settings under which the simulation's ideal machine differs notably from a real one. */
 function ideals(settings: ClusterSettings): string[] {
   const { electionTimeoutMinMs, electionTimeoutMaxMs, places } = settings;
@@ -259,14 +271,7 @@ function ideals(settings: ClusterSettings): string[] {
     return ['Equal timeouts tie forever in a simulation; on a real machine, timer jitter breaks the tie.'];
   }
   const isInstant = linkDelays(settings).some(isNone);
-  if (places) {
-    return [
-      ...(constantPairs(settings).length > 0
-        ? ['Round trips between sites are assumed constant. To let them vary, add --jitter.']
-        : []),
-      ...(isInstant ? ['Messages within a site are assumed to take no time (--latency).'] : []),
-    ];
-  }
+  if (isInstant && places) return ['Messages within a site are assumed to take no time (--latency).'];
   if (!isInstant) return [];
   return [
     `Messages take no time in a simulation; on loopback they take about ${LOOPBACK_ONE_WAY_MS} ms (--latency ${LOOPBACK_ONE_WAY_MS}).`,
@@ -279,7 +284,7 @@ type WithoutFlag = CoreOnly | 'synchronisedHeartbeat';
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
   asked: Asked,
-  recommendation: RangeAdvice | null,
+  answer: (RangeAnswer & Recommendation) | null,
 ): string {
   const { cluster, settings, system, seed, typed, caveats } = asked;
   const { persist, timerNoise, timerQuantumMs, timerPhase, down } = cluster;
@@ -310,8 +315,17 @@ export function predictionAsJson(
     },
     ...caveats,
     spurious: spurious.rate && { ...spurious.rate, basis: spurious.basis },
-    recommendation: recommendation && { ...recommendation, tradeParts: undefined },
-    improvements: recommendation ? improvementsAsJson(asked.improvements, recommendation.recommended) : [],
+    ...(answer === null ? { recommendation: null, improvements: [] } : recommendationKeys(answer)),
   };
   return JSON.stringify(result, null, 2);
+}
+
+function recommendationKeys(answer: RangeAnswer & Recommendation) {
+  const { request, verified, improvements, timing: _timing, binds: _binds, ...recommendation } = answer;
+  const { goal, statedGoals = [] } = request;
+  return {
+    recommendation: { ...recommendation, tradeParts: undefined },
+    improvements: improvementsAsJson(improvements, answer.recommended),
+    ...(statedGoals.length > 0 && { goal, statedGoals, verified }),
+  };
 }
