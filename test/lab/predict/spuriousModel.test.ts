@@ -167,6 +167,17 @@ describe('spurious elections', () => {
     expect(perDay(guarded, { ...TIMING, minMs: 149 }) / (1_728_000 * unanswered ** 4)).toBeCloseTo(1, 1);
   });
 
+  it('need three losses over TCP if the minimum outlasts a heartbeat interval and two retransmissions', () => {
+    const twoOfThree = { nodes: 3, down: [1], preVote: true, checkQuorum: true, loss: 0.001 };
+    const environment = { ...QUIET, ...twoOfThree, persist: parseDistribution('lognormal:3:0.8') };
+    const model = new SpuriousModel({ ...describeAdvised({ environment }), ...twoOfThree });
+    const rules = rulesOf({ minMs: 1000, widthMs: 1000, heartbeatMs: 500 }, environment);
+    const { network, disk } = model.rate({ ...rules, retransmits: true });
+    // Three losses on one of the two legs are 806 ms, and two on one leg and one on the other are 606 ms.
+    expect(network / (172_800 * 4 * 0.001 ** 3)).toBeCloseTo(1, 1);
+    expect(disk).toBeLessThan(network / 2);
+  });
+
   it.each(['15', 'uniform:0:40', 'lognormal:5:0.7'])(
     'fall with each step of the minimum, at latency %s',
     (text) => {

@@ -17,9 +17,9 @@ const ENOUGH = 100;
 const FEWEST_TIMEOUTS_PER_TERM = 10;
 
 /** Counts the spurious elections of the Raft core, and calculates them for the time in which it had a leader. */
-function elections(flags, lossBursts = null) {
+function elections(flags, { lossBursts = null, seconds = 60 } = {}) {
   const stated = experimentIn(
-    `--engine simulation --kind steady --trials 10 --observe 60s --seed 1 --stalls-per-day 0 ${flags}`,
+    `--engine simulation --kind steady --trials 10 --observe ${seconds}s --seed 1 --stalls-per-day 0 ${flags}`,
   );
   const experiment = { ...stated, environment: { ...stated.environment, lossBursts } };
   const found = { counted: 0, ledMs: 0, lost: 0, stalled: 0 };
@@ -33,7 +33,7 @@ function elections(flags, lossBursts = null) {
   const { perDay } = expectedSpurious(describeExperiment(stated), null).rate!;
   const shortestTermMs = FEWEST_TIMEOUTS_PER_TERM * experiment.cluster.electionTimeoutMinMs;
   const isCountable = found.counted >= COUNTABLE && found.ledMs > shortestTermMs * found.counted;
-  return { ...found, isCountable, ratio: (perDay * found.ledMs) / MS_PER_DAY / found.counted };
+  return { ...found, isCountable, perDay, ratio: (perDay * found.ledMs) / MS_PER_DAY / found.counted };
 }
 
 const timing = fc
@@ -87,11 +87,61 @@ describe.each([
   });
 });
 
+/** A lower count is too uncertain to set a limit. */
+const FEW = 5;
+
+const withNodeDown = fc
+  .record({
+    nodes: fc.constantFrom(3, 3, 5),
+    heartbeatMs: fc.constantFrom(75, 150, 500),
+    heartbeats: fc.constantFrom(2, 2.5, 3),
+    link: fc.constantFrom('uniform:0.6:0.9', 'uniform:10:20', '2+3%:150'),
+    lossPercent: fc.constantFrom(0, 1, 3, 5),
+    slowWrite: fc.constantFrom(0.01, 0.25),
+  })
+  .map(({ nodes, heartbeatMs, heartbeats, link, lossPercent, slowWrite }) => {
+    const minMs = Math.round(heartbeats * heartbeatMs);
+    const timeouts = `--election-timeout ${minMs}-${2 * minMs} --heartbeat ${heartbeatMs}`;
+    const delays = `--latency ${link} --loss ${lossPercent}% --persist 2+10%:exponential:${slowWrite * minMs}`;
+    return {
+      flags: `--nodes ${nodes} --down A --pre-vote --check-quorum ${timeouts} ${delays}`,
+      heartbeatMs,
+    };
+  });
+
+it.each(['tcp', 'udp'])(
+  'so it is with a node down over %s, where the rate is also low if few are counted',
+  async (transport) => {
+    let [countable, quiet] = [0, 0];
+    const property = fc.property(withNodeDown, ({ flags, heartbeatMs }) => {
+      const under = (load) =>
+        elections(`${flags} --transport ${transport} ${load}`, { seconds: heartbeatMs / 2 });
+      const [idle, busy] = [under('--write-rate 0'), under(`--load ${500 / heartbeatMs} --arrivals poisson`)];
+      // The rate for a load holds for every lower one too.
+      const worse = idle.counted / idle.ledMs > busy.counted / busy.ledMs ? idle : busy;
+      for (const [{ perDay }, { counted, ledMs, isCountable }] of [
+        [idle, idle],
+        [busy, worse],
+      ]) {
+        const calculated = (perDay * ledMs) / MS_PER_DAY;
+        if (counted >= COUNTABLE && !isCountable) continue;
+        expect(calculated).toBeLessThan(HIGHEST * Math.max(counted, FEW));
+        if (isCountable) expect(calculated).toBeGreaterThan(LOWEST * counted);
+        countable += Number(isCountable);
+        quiet += Number(counted < FEW);
+      }
+    });
+    await fc.assert(property, { seed: 1, numRuns: 36, endOnFailure: true });
+    expect(Math.min(countable, quiet)).toBeGreaterThanOrEqual(5);
+  },
+);
+
 it.each([
   '--latency 0.3 --blocking-writes --persist lognormal:16:0.8 --load 100',
   '--latency 0.3 --blocking-writes --persist lognormal:12:0.8 --load 100 --arrivals poisson --check-quorum',
   '--latency 15 --transport tcp --loss 2% --heartbeat 30 --load 200',
   '--latency 15 --transport tcp --loss 2% --heartbeat 30 --load 50 --down A --pre-vote --check-quorum',
+  '--latency 2+3%:150 --transport tcp --persist 2+5%:160 --election-timeout 300-600 --heartbeat 50 --load 10 --arrivals poisson --down A --pre-vote --check-quorum',
   '--latency 1 --blocking-writes --persist uniform:0:60 --load 2 --down A --pre-vote --check-quorum',
 ])('so it is for three nodes with %s', (flags) => {
   const { counted, ratio } = elections(`--nodes 3 ${flags}`);
@@ -121,8 +171,8 @@ describe.each(['--no-check-quorum', '--pre-vote --check-quorum'])(
 
 it('a burst of loss silences a TCP link for as long as it lasts', () => {
   const flags = '--nodes 3 --latency 1 --heartbeat 30';
-  const bursts = { meanGapMs: 5000, meanLengthMs: 500, loss: 1 };
-  expect(elections(`${flags} --transport tcp`, bursts).lost).toBeGreaterThan(
-    0.8 * elections(flags, bursts).lost,
+  const lossBursts = { meanGapMs: 5000, meanLengthMs: 500, loss: 1 };
+  expect(elections(`${flags} --transport tcp`, { lossBursts }).lost).toBeGreaterThan(
+    0.8 * elections(flags, { lossBursts }).lost,
   );
 });

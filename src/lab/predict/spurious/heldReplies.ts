@@ -2,12 +2,15 @@ import { sumSimple as sum } from 'simple-statistics';
 import { cached } from '../../../shared/basics/cache';
 import { longerThan, medianOf } from '../../../shared/delays/delayTail';
 import type { Distribution } from '../../../shared/delays/distribution';
+import { nextMessageMs, type ResendDelay } from '../../../shared/delays/retransmission';
+import type { ElectionRules } from '../../../shared/systems/elections';
 import type { Path } from './heartbeatPath';
 
 /**
  * This file calculates how often a follower's writes keep the leader waiting. A built-in follower holds every reply
  * until its earlier writes are durable. The leader's silence is then the sum of three times: from the last reply to the
- * start of the write, the write itself, and from its end to the first reply that arrives.
+ * start of the write, the write itself, and from its end to the first reply that arrives. Over UDP, a loss
+ * lengthens the first or the last by a heartbeat interval. Over TCP, it adds the time until the message is resent.
  */
 
 /** Times are counted in steps of this fraction of the heartbeat interval. */
@@ -18,6 +21,7 @@ const UNLIKELY = 1e-13;
 const MOST_OVERDUE = 0.9;
 /** The factor by which each interval grows in the integral over the slowest writes. */
 const GROWTH = 1.2;
+const NOT_RESENT: readonly ResendDelay[] = [{ ms: 0, chance: 1 }];
 
 export interface Writes {
   readonly perSecond: number;
@@ -32,6 +36,8 @@ export interface HeldReplies {
    * last heartbeat. All followers get the write at the same one of those times.
    */
   readonly byPhase: readonly number[];
+  /** The part of `byPhase` for which TCP's retransmissions suffice, and which is the network's. Null without any. */
+  readonly withoutWrite: readonly number[] | null;
   /** The probability that an earlier write has had that effect, and still has. */
   readonly overdue: number;
 }
@@ -43,6 +49,8 @@ export interface HeldReplies {
 interface Gaps {
   readonly before: readonly (readonly number[])[];
   readonly after: readonly number[];
+  /** The delays that retransmissions of the entry and of its reply add. */
+  readonly resends: readonly ResendDelay[];
 }
 
 /** Whether writes are too short to lengthen a silence, beyond what the precision of the calculation allows for. */
@@ -60,44 +68,52 @@ export function holdNothing({ perSecond, duration }: Writes, heartbeatMs: number
 export function heldReplies(
   path: Path,
   { perSecond, duration }: Writes,
-  heartbeatMs: number,
+  rules: ElectionRules,
   patienceMs: number,
 ): HeldReplies[] {
-  const mostSteps = Math.ceil((STEPS * patienceMs) / heartbeatMs);
-  const gapsAt = gapsAround(path, duration, heartbeatMs, mostSteps);
+  const { heartbeatMs } = rules;
+  const gapsAt = gapsAround(path, duration, rules, Math.ceil((STEPS * patienceMs) / heartbeatMs));
+  const heldAt = heldWithin(duration, heartbeatMs / STEPS, patienceMs);
   const found: HeldReplies[] = [];
   for (let [from, perHeartbeat] = [0, 1]; from < perSecond; perHeartbeat *= Math.SQRT2) {
     const upTo = perHeartbeat > STEPS ? perSecond : Math.min(perSecond, (1000 * perHeartbeat) / heartbeatMs);
-    found.push(heldWithin(gapsAt(from), { perSecond: upTo, duration }, heartbeatMs, patienceMs));
+    found.push(heldAt(gapsAt(from), upTo));
     from = upTo;
   }
   return found;
 }
 
+/** Returns a function that gives the effect of writes with these gaps and this rate. */
 function heldWithin(
-  { before, after }: Gaps,
-  writes: Writes,
-  heartbeatMs: number,
+  duration: Distribution,
+  stepMs: number,
   patienceMs: number,
-): HeldReplies {
-  const stepMs = heartbeatMs / STEPS;
-  const longestGap = Math.max(...before.map(({ length }) => length));
+): (gaps: Gaps, perSecond: number) => HeldReplies {
   // The gaps are rounded to whole steps. Half a step less covers the jitter that the rounding hides.
   const leftMs = (steps: number): number => patienceMs - (steps + 0.5) * stepMs;
-  const outlasts = Array.from({ length: longestGap + after.length }, (_, steps) =>
-    longerThan(leftMs(steps), writes.duration),
-  );
-  let excessMs = meanExcessMs(leftMs(0), writes.duration);
-  const excessesMs = outlasts.map((chance, steps) => (excessMs += steps === 0 ? 0 : chance * stepMs));
-  const byPhase = (values: readonly number[]): number[] => {
-    const afterGap = Array.from({ length: longestGap }, (_, steps) => meanOf(values, after, steps));
-    return before.map((gap) => meanOf(afterGap, gap, 0));
-  };
-  const overdueWrites = ((writes.perSecond / 1000) * sum(byPhase(excessesMs))) / STEPS;
-  return {
-    perSecond: writes.perSecond,
-    byPhase: byPhase(outlasts),
-    overdue: Math.min(MOST_OVERDUE, -Math.expm1(-overdueWrites)),
+  const outlasts = perSteps((steps) => longerThan(leftMs(steps), duration));
+  const leastExcessMs = meanExcessMs(leftMs(0), duration);
+  return ({ before, after, resends }, perSecond) => {
+    const longestGap = Math.max(...before.map(({ length }) => length));
+    const byPhase = (valueAt: (steps: number) => number): number[] => {
+      const values = Array.from({ length: longestGap + after.length }, (_, steps) => valueAt(steps));
+      const afterGap = Array.from({ length: longestGap }, (_, steps) => meanOf(values, after, steps));
+      return before.map((gap) => meanOf(afterGap, gap, 0));
+    };
+    const ifResent = (isLate: (steps: number, resentMs: number) => number): number[] =>
+      byPhase((steps) => resends.reduce((total, { ms, chance }) => total + chance * isLate(steps, ms), 0));
+    let excessMs = leastExcessMs;
+    const excessesMs = byPhase((steps) => (excessMs += steps === 0 ? 0 : outlasts(steps) * stepMs));
+    const overdueWrites = ((perSecond / 1000) * sum(excessesMs)) / STEPS;
+    return {
+      perSecond,
+      byPhase: ifResent((steps, ms) => (ms > leftMs(steps) ? 1 : outlasts(steps + Math.round(ms / stepMs)))),
+      // The gap before a write was rounded up, by as much as a step.
+      withoutWrite: resends.some(({ ms }) => ms > 0)
+        ? ifResent((steps, ms) => Number(ms > 0 && (steps - 1) * stepMs + ms > patienceMs))
+        : null,
+      overdue: Math.min(MOST_OVERDUE, -Math.expm1(-overdueWrites)),
+    };
   };
 }
 
@@ -105,12 +121,13 @@ function heldWithin(
 function gapsAround(
   path: Path,
   duration: Distribution,
-  heartbeatMs: number,
+  rules: ElectionRules,
   mostSteps: number,
 ): (perSecond: number) => Gaps {
-  const { loss, arrivals } = path;
+  const { heartbeatMs, retransmits = false } = rules;
+  const loss = retransmits ? 0 : path.loss;
   const stepMs = heartbeatMs / STEPS;
-  const usualMs = arrivals[0]?.ms ?? 0;
+  const usualMs = path.arrivals[0]?.ms ?? 0;
   const writeMs = medianOf(duration);
   const isLaterThan = perSteps((steps) => path.longerThan(usualMs + (steps + 0.5) * stepMs));
   const allMiss = (steps: number, misses: (left: number) => number): number => {
@@ -121,6 +138,8 @@ function gapsAround(
   };
   const missBefore = perSteps((steps) => allMiss(steps, (left) => 1 - isLaterThan(-left - 1)));
   const missAfter = perSteps((steps) => allMiss(steps, isLaterThan));
+  // TCP delivers in order, so no later reply can make up for that to the write.
+  const inOrder = retransmits ? chancesOf((steps) => isLaterThan(coarse(steps)), mostSteps) : null;
   return (perSecond) => {
     // Other writes are answered too. Evenly spaced ones always leave a gap of their spacing, and random ones can leave more.
     const hasNoWrite = (ms: number): number => {
@@ -130,9 +149,20 @@ function gapsAround(
     const before = Array.from({ length: STEPS }, (_, phase) =>
       chancesOf((steps) => missBefore(steps - phase - 1) * hasNoWrite(steps * stepMs + writeMs), mostSteps),
     );
-    const after = chancesOf((steps) => missAfter(steps) * hasNoWrite(steps * stepMs - writeMs), mostSteps);
-    return { before, after };
+    if (inOrder === null) {
+      const after = chancesOf((steps) => missAfter(steps) * hasNoWrite(steps * stepMs - writeMs), mostSteps);
+      return { before, after, resends: NOT_RESENT };
+    }
+    const busy = { ...rules, nextMessageMs: nextMessageMs({ heartbeatMs, clientLoadPerSecond: perSecond }) };
+    const resends = path.resends(busy).filter(({ chance }) => chance > UNLIKELY);
+    return { before, after: inOrder, resends };
   };
+}
+
+/** Rounds down to five binary digits. A long tail would otherwise take thousands of integrals. */
+function coarse(steps: number): number {
+  const dropped = Math.max(0, 27 - Math.clz32(steps));
+  return (steps >> dropped) << dropped;
 }
 
 function perSteps(calculate: (steps: number) => number): (steps: number) => number {

@@ -37,7 +37,7 @@ export class LinkSilences {
   readonly answers: () => Path;
   /** The heartbeats' path with only its loss, and with only its delay. Over TCP, either suffices for a silence. */
   readonly #lossAndDelay: () => readonly Path[];
-  /** Held replies depend on neither the range's width nor the traits, so they outlast their rules. */
+  /** Held replies depend on neither the range's width nor blocking writes, so they outlast their rules. */
   readonly #held = new WeakMap<Distribution, LruCache<readonly HeldReplies[]>>();
 
   constructor(latency: Distribution, loss: number) {
@@ -100,12 +100,11 @@ export class LinkSilences {
   });
 
   /** Returns the effect of the follower's writes, on a leader that waits `patience` for replies. */
-  held({ heartbeatMs }: ElectionRules, patience: Wait, writes: Writes): readonly HeldReplies[] {
+  held(rules: ElectionRules, patience: Wait, writes: Writes): readonly HeldReplies[] {
     const patienceMs = waitQuantile(patience, 0);
     const known = cached(this.#held, writes.duration, () => new LruCache(KEPT_TIMINGS));
-    return cached(known, [heartbeatMs, patienceMs, writes.perSecond].join(), () =>
-      heldReplies(this.answers(), writes, heartbeatMs, patienceMs),
-    );
+    const key = [rules.heartbeatMs, rules.retransmits, patienceMs, writes.perSecond].join();
+    return cached(known, key, () => heldReplies(this.answers(), writes, rules, patienceMs));
   }
 
   /**

@@ -260,13 +260,19 @@ export class SpuriousModel {
   }
 
   #deposedPerWrite(ofFollowers: readonly HeldReplies[]): number {
-    const areOverdue = (phase?: number): number =>
+    const areOverdue = (chanceOf: (held: HeldReplies) => number | undefined): number =>
       atLeast(
         this.#tooMany,
-        ofFollowers.map(({ byPhase, overdue }) => overdue + (1 - overdue) * (byPhase[phase ?? -1] ?? 0)),
+        ofFollowers.map((held) => held.overdue + (1 - held.overdue) * (chanceOf(held) ?? 0)),
       );
-    const phases = ofFollowers[0]?.byPhase.map((_, phase) => areOverdue(phase)) ?? [];
-    return (sum(phases) / phases.length - areOverdue()) / (1 - areOverdue());
+    const already = areOverdue(() => 0);
+    const { byPhase = [], withoutWrite = null } = ofFollowers[0] ?? {};
+    const added = byPhase.map(
+      (_, phase) =>
+        areOverdue((held) => held.byPhase[phase]) -
+        (withoutWrite === null ? already : areOverdue((held) => held.withoutWrite?.[phase])),
+    );
+    return sum(added) / added.length / (1 - already);
   }
 
   /**
