@@ -15,6 +15,8 @@ import type { Path } from './heartbeatPath';
 
 /** Times are counted in steps of this fraction of the heartbeat interval. */
 const STEPS = 16;
+/** The most steps by which rounding lengthens a silence with a retransmission. */
+const ROUNDED_UP = 2;
 /** The probability below which a longer wait for a reply is ignored. */
 const UNLIKELY = 1e-13;
 /** A follower that is always overdue leaves no term for a write to end, so the share of that time saturates here. */
@@ -100,17 +102,17 @@ function heldWithin(
       const afterGap = Array.from({ length: longestGap }, (_, steps) => meanOf(values, after, steps));
       return before.map((gap) => meanOf(afterGap, gap, 0));
     };
-    const ifResent = (isLate: (steps: number, resentMs: number) => number): number[] =>
-      byPhase((steps) => resends.reduce((total, { ms, chance }) => total + chance * isLate(steps, ms), 0));
+    const resent = resends.map(({ ms, chance }) => ({ more: Math.round(ms / stepMs), chance }));
+    const ifResent = (isLate: (steps: number, more: number) => number): number[] =>
+      byPhase((steps) => resent.reduce((total, { more, chance }) => total + chance * isLate(steps, more), 0));
     let excessMs = leastExcessMs;
     const excessesMs = byPhase((steps) => (excessMs += steps === 0 ? 0 : outlasts(steps) * stepMs));
     const overdueWrites = ((perSecond / 1000) * sum(excessesMs)) / STEPS;
     return {
       perSecond,
-      byPhase: ifResent((steps, ms) => (ms > leftMs(steps) ? 1 : outlasts(steps + Math.round(ms / stepMs)))),
-      // The gap before a write was rounded up, by as much as a step.
+      byPhase: ifResent((steps, more) => (leftMs(steps + more) < 0 ? 1 : outlasts(steps + more))),
       withoutWrite: resends.some(({ ms }) => ms > 0)
-        ? ifResent((steps, ms) => Number(ms > 0 && (steps - 1) * stepMs + ms > patienceMs))
+        ? ifResent((steps, more) => Number(more > 0 && leftMs(steps + more - ROUNDED_UP) < 0))
         : null,
       overdue: Math.min(MOST_OVERDUE, -Math.expm1(-overdueWrites)),
     };
