@@ -485,6 +485,7 @@ export class FakeLab implements LabApi {
         system === undefined ? [ms, Math.round(times * ms)] : [times * ms, 2 * times * ms];
       const value = 0.4 / times ** 3;
       const splitVotes = { value, low: 0.9 * value, high: 1.1 * value };
+      const p99Ms = maxMs / 2 + 2000 * value + 150;
       return {
         minMs,
         maxMs,
@@ -492,7 +493,8 @@ export class FakeLab implements LabApi {
         crashes: 16_000,
         splitVotes,
         p50Ms: maxMs / 4 + 100,
-        p99Ms: maxMs / 2 + 2000 * value + 150,
+        p99Ms,
+        p99Interval: { low: p99Ms, high: p99Ms },
       };
     });
     return Promise.resolve(line);

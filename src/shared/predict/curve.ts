@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { QuantileInterval } from '../basics/estimates';
 import { MAX_TIMEOUT_MS } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import type { Timeouts } from './advice';
@@ -17,10 +18,12 @@ export type CurveRequest = z.infer<typeof curveRequestSchema>;
 
 export interface CurveSample extends Timeouts {
   readonly crashes: number;
-  /** Split-vote rate of the crashes, with its 95% CI. With very few split votes, `value` may come from a formula. */
+  /** Split-vote rate of the crashes, with its 95% CI. For a setting of the table, `value` is the table's. */
   readonly splitVotes: { readonly value: number; readonly low: number; readonly high: number };
   /** 99th percentile of downtime. Null if it exceeds the trial time limit. */
   readonly p99Ms: number | null;
+  /** The 95% CI of `p99Ms`. */
+  readonly p99Interval: QuantileInterval;
 }
 
 /**

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { predictCurve } from '../../../src/lab/predict/choice/predictCurve';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { asSystemHasThem, usualSettings } from '../../../src/shared/systems/measured';
 import { describeCluster } from '../../../src/shared/predict/description';
@@ -105,6 +106,14 @@ it('a sketch takes a tenth of the crashes, has the table’s figures, and never 
   expect(sketch.length).toBeGreaterThan(8);
   expect(full).toEqual(expect.arrayContaining(exact));
   expect(await curveOf(settings, { isSketch: true })).toEqual(full);
+});
+
+it('a sample without a split vote has a rate of 0, and not its bound or that of the formula', async () => {
+  const timeouts = { electionTimeoutMinMs: 800, electionTimeoutMaxMs: 1000, heartbeatMs: 200 };
+  const lan = { nodes: 3, preVote: true, latency: parseDistribution('normal:0.25:0.05') };
+  const line = await curveOf({ ...FIRST_SETTINGS, ...lan, ...timeouts }, { untilMs: 1600, isSketch: true });
+  const without = line.filter(({ splitVotes }) => splitVotes.low === 0);
+  expect(new Set(without.map(({ splitVotes }) => splitVotes.value))).toEqual(new Set([0]));
 });
 
 it('there is no curve if every message is lost', async () => {

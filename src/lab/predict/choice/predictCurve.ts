@@ -7,7 +7,6 @@ import { MAX_LOSS, timeoutsOf, withTimeouts, type Timeouts } from '../../../shar
 import { clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { CurveLine, CurveRequest, CurveSample } from '../../../shared/predict/curve';
 import { describeLive } from '../../../shared/predict/description';
-import { likelySplitShare } from '../../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../../shared/predict/prediction';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { asSystemHasThem } from '../../../shared/systems/measured';
@@ -16,7 +15,6 @@ import { Widths, withWidth } from './widths';
 import { chooseRange } from './recommendRange';
 import { FEWEST_CRASHES, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
 import { crashesIfAny, shownFigures } from '../shownFigures';
-import { splitFormula } from '../../../shared/cluster/splitProbability';
 import { modelOf, sampleOf } from '../clusterModel';
 
 /** Split vote rate at which a tuning curve starts. The curve starts at the current range if that is narrower. */
@@ -36,7 +34,7 @@ const FULL_SAMPLE_NODES = 5;
 const SKETCH = { share: 0.1, budgetEvents: 40_000 };
 
 /**
- * Predicts the tuning curve. All samples use the same random numbers, so the curve is smooth. The current and the
+ * Predicts the tuning curve. All samples use the same random numbers, which removes much of the noise. The current and the
  * recommended range are among them, with the figures that are shown for them elsewhere. A full curve takes seconds, so
  * the thread answers its other calls between two samples.
  */
@@ -68,12 +66,11 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
   };
   const timing = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
-    const varied = withTimeouts(cluster, timeouts);
-    const sample = sampleOf(varied);
+    const sample = sampleOf(withTimeouts(cluster, timeouts));
     const crashes = sample.take(
       sampleBetween(settings.nodes, isSketch && !sample.hasTaken(sampleBetween(settings.nodes))),
     );
-    return pointOf(timeouts, crashes.simulated(), isPerNode ? 0 : (splitFormula(varied) ?? 1));
+    return pointOf(timeouts, crashes.simulated());
   };
 
   const isOnCurve = isSameMinAndHeartbeat(current, timing);
@@ -122,23 +119,24 @@ async function systemLine(
       { cluster: describeLive({ ...varied, system }), ...size },
       null,
     );
-    line.push(...pointOf(timeoutsOf(varied), simulated, 0));
+    line.push(...pointOf(timeoutsOf(varied), simulated));
   }
   return line;
 }
 
-/** @param ifNone the formula's split-vote rate; see `likelySplitShare` */
-function pointOf(timeouts: Timeouts, crashes: SimulatedCrashes | null, ifNone: number): CurveSample[] {
+/** @param shownSplits the split-vote rate that is shown for this setting elsewhere */
+function pointOf(timeouts: Timeouts, crashes: SimulatedCrashes | null, shownSplits?: number): CurveSample[] {
   if (crashes === null) return [];
-  const { trials, splitVoteRate, downtimeMs } = crashes.summary;
+  const { trials, splitVoteRate, downtimeMs, downtimeIntervals } = crashes.summary;
   const { low, high } = splitVoteRate;
-  const value = likelySplitShare(splitVoteRate, ifNone) ?? 0;
+  const value = shownSplits ?? splitVoteRate.value ?? 0;
   return [
     {
       ...timeouts,
       crashes: trials,
       splitVotes: { value, low, high },
       p99Ms: downtimeMs.p99,
+      p99Interval: downtimeIntervals.p99,
     },
   ];
 }

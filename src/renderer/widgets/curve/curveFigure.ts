@@ -9,6 +9,7 @@ import { count, duration, percent, percentTick, plural, rangeInWords } from '../
 import type { CurveAxis } from '../../state/subject/curveStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { testedByPrediction, type Setup } from '../../../shared/pools/setup';
+import { trendOf, type Estimate } from './trend';
 
 interface Curve {
   readonly axis: CurveAxis;
@@ -39,6 +40,10 @@ type Reading = (summary: Pool['summary']) => { y: number; low: number; high: num
 const P99_HEADROOM = 1.5;
 /** An axis whose ends differ by more than this factor is logarithmic. */
 const LOGARITHMIC_FROM = 8;
+/** A rate from this many split votes is precise enough for a logarithmic axis. */
+const PRECISE_SPLITS = 10;
+/** A p99 is precise with this many crashes, unless its interval spans the jump at 1% split votes. */
+const PRECISE_P99 = { crashes: 10_000, highToLow: 1.1 };
 
 export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot }> {
   const { axis, line, points, setup, about } = curve;
@@ -54,7 +59,11 @@ export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot
     sources,
     description: `Split-vote rate and p99 downtime by ${axis.label}: ${plural(points.length, 'measured point')}.`,
     data: () => {
-      const rowOf = (source: string, sample: Omit<CurveSample, 'splitVotes'>, rate: (number | null)[]) => {
+      const rowOf = (
+        source: string,
+        sample: Omit<CurveSample, 'splitVotes' | 'p99Interval'>,
+        rate: (number | null)[],
+      ) => {
         const { minMs, maxMs, crashes, p99Ms } = sample;
         const varied = axis.hasOwnMaximum ? maxMs - minMs : minMs;
         return [
@@ -102,7 +111,7 @@ function ratePanel(curve: Curve): Plot {
     high: Math.max(min, high),
   });
   const y = { label: 'split-vote rate', min, max: 1, tick: percentTick, logarithmic: true };
-  const panel = panelOf(curve, y, ({ splitVotes }) => Math.max(min / 2, splitVotes.value), reading);
+  const panel = panelOf(curve, y, predictedRates(curve, min), reading);
   const points = target === null ? [] : [panel.x.min, panel.x.max].map((x) => ({ x, y: target }));
   const limit: Layer = {
     kind: 'line',
@@ -112,6 +121,41 @@ function ratePanel(curve: Curve): Plot {
     width: 1.2,
   };
   return { ...panel, layers: [limit, ...panel.layers] };
+}
+
+/** Returns a sample's place on the x axis, and whether the table shows its figures. */
+function placeOf(
+  { axis, line, current, recommended }: Curve,
+  sample: CurveSample,
+): Pick<Estimate, 'x' | 'isMarked'> {
+  const x = axis.of(sample);
+  // The sketch of another system's curve has the table's sample only at the current timeout.
+  const isShown = axis.hasOwnMaximum || line.every(({ crashes }) => crashes <= sample.crashes);
+  return { x, isMarked: isShown && [current, recommended].some((one) => one !== null && axis.of(one) === x) };
+}
+
+/** @param min the end of the axis, below which the line leaves the chart */
+function predictedRates(curve: Curve, min: number): Estimate[] {
+  const onAxis = (share: number): number => Math.max(min / 2, share);
+  const estimates = curve.line.flatMap((sample): Estimate[] => {
+    const { value, low, high } = sample.splitVotes;
+    const place = placeOf(curve, sample);
+    // A sample without a split vote gives only a bound. Unless that is near the end of the axis, it has no place.
+    if (value === 0 && high > 2 * min && !place.isMarked) return [];
+    const isPrecise = Math.round(value * sample.crashes) >= PRECISE_SPLITS;
+    return [{ ...place, y: onAxis(value), low: low < min ? min / 2 : low, high: onAxis(high), isPrecise }];
+  });
+  return trendOf(estimates, { isFalling: true, isLogarithmic: true });
+}
+
+function predictedP99s(curve: Curve): Estimate[] {
+  const estimates = curve.line.flatMap((sample): Estimate[] => {
+    const { p99Ms: y, p99Interval } = sample;
+    const [low, high] = [p99Interval.low ?? 0, p99Interval.high ?? Infinity];
+    const isPrecise = sample.crashes >= PRECISE_P99.crashes && high <= PRECISE_P99.highToLow * low;
+    return y === null ? [] : [{ ...placeOf(curve, sample), y, low, high, isPrecise }];
+  });
+  return trendOf(estimates);
 }
 
 function p99Panel(curve: Curve): Plot {
@@ -130,7 +174,7 @@ function p99Panel(curve: Curve): Plot {
     p99 === null
       ? null
       : { y: p99, low: downtimeIntervals.p99.low ?? y.min, high: downtimeIntervals.p99.high ?? 2 * y.max };
-  return panelOf(curve, y, ({ p99Ms }) => p99Ms ?? Number.NaN, reading);
+  return panelOf(curve, y, predictedP99s(curve), reading);
 }
 
 function axisOver(label: string, from: number, to: number): Axis {
@@ -163,12 +207,12 @@ function xAxisOf({ axis, endMs, line, points, current, recommended }: Curve): Ax
     : axisOver(label, 0.97 * Math.min(...xs), 1.03 * Math.max(...xs));
 }
 
-function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => number, reading: Reading): Plot {
-  const { axis, minMs, fragileUntilMs = 2 * minMs, line, points, current, recommended, colourOf } = curve;
+function panelOf(curve: Curve, y: Axis, trend: readonly Estimate[], reading: Reading): Plot {
+  const { axis, minMs, fragileUntilMs = 2 * minMs, points, current, recommended, colourOf } = curve;
   const x = xAxisOf(curve);
   const fragileMs = axis.hasOwnMaximum ? [minMs, Math.min(x.max, fragileUntilMs)] : [];
   const fragile = fragileMs.map((ms) => ({ x: ms, low: y.min, high: y.max }));
-  const predicted = line.map((sample) => ({ x: axis.of(sample), y: predictedY(sample) }));
+  const predicted = trend.map((point) => ({ x: point.x, y: point.y }));
   const marked = [current, recommended].filter((range) => range !== null);
   const marks = marked.map((range): Layer => ({
     kind: 'marks',
