@@ -1,8 +1,8 @@
-import { duration, inSeries, rangeInWords } from '../basics/format';
+import { duration, inSeries } from '../basics/format';
 import { same } from '../basics/same';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import { predictedWrite } from '../experiment/chargedWrites';
-import { serversInWords } from '../predict/improvement';
+import { atSettingInWords, serversInWords } from '../predict/improvement';
 import { chosenRange, exceedsBeyondChance, judgeRanges, type JudgedRange } from '../predict/measuredRanges';
 import { rivalsKey } from './design';
 import { changesTo, type Labelled } from './designNames';
@@ -40,8 +40,7 @@ function gainsOf(other: JudgedDesign, own: JudgedDesign): string[] {
 }
 
 function sentenceOn(other: JudgedDesign, own: JudgedDesign): string {
-  const range = rangeInWords(other.timeouts);
-  const name = `${inSeries(changesTo(other, own))}${range === rangeInWords(own.timeouts) ? '' : ` at ${range}`}`;
+  const name = `${inSeries(changesTo(other, own))}${atSettingInWords(other.timeouts, own.timeouts)}`;
   const addedServers = other.settings.nodes - own.settings.nodes;
   const price = [
     addedServers > 0 && serversInWords(addedServers, 'more'),

@@ -69,6 +69,15 @@ export function rowName({ label, differences = [] }: RangeRow): string {
   return [label, ...differences].join(', ');
 }
 
+/** Like `rowName`, with the heartbeat if only that tells the row from another. */
+export function rowNameAmong(rows: readonly RangeRow[], row: RangeRow): string {
+  const [name, heartbeatMs] = [rowName(row), row.settings?.heartbeatMs];
+  const hasTwin = rows.some(
+    (other) => rowName(other) === name && other.settings?.heartbeatMs !== heartbeatMs,
+  );
+  return hasTwin && heartbeatMs !== undefined ? `${name}, heartbeat ${heartbeatMs} ms` : name;
+}
+
 /** Builds a row for each pool and each unmeasured design, in an order that does not depend on the current design. */
 export function rangeRows(
   pools: readonly Pool[],

@@ -1,5 +1,6 @@
 import { unreachable } from '../basics/errors';
 import { duration, inSeries, rangeInWords, UNKNOWN } from '../basics/format';
+import { wilson } from '../basics/proportion';
 import type { ClusterSettings } from '../cluster/settings';
 import {
   addsStuckFailure,
@@ -9,10 +10,12 @@ import {
 } from '../cluster/stuckFailures';
 import { sitesOf } from '../delays/places';
 import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
-import type { AdvicePoint, Change, Improvement } from './advice';
+import type { AdvicePoint, Change, FailoverFigures, Improvement, Timeouts } from './advice';
 import { settingInWords } from './adviceFigures';
 import type { CauseName } from './causes';
+import { exceedsBeyondChance } from './measuredRanges';
 import { splitVotesInWords } from './predictedRate';
+import { PREDICTED_ELECTIONS } from './prediction';
 import { isSameSetting } from './sameSetting';
 
 /** The changes that would help a cluster beyond its recommended range, and the causes of its split votes. */
@@ -78,6 +81,25 @@ export function changeInWords(change: Change): { readonly action: string; readon
   }
 }
 
+type Splits = Pick<FailoverFigures, 'splitVotes' | 'crashes'>;
+
+/** Whether one predicted split-vote rate is above another by enough to mention, and by more than chance in their samples. */
+export function splitsNotablyMore(a: Splits, b: Splits): boolean {
+  const bounded = ({ splitVotes: value, crashes = PREDICTED_ELECTIONS }: Splits) => ({
+    ...wilson(value * crashes, crashes),
+    value,
+  });
+  return (
+    a.splitVotes > SAME_P99 * b.splitVotes + NEGLIGIBLE_SPLITS && exceedsBeyondChance(bounded(a), bounded(b))
+  );
+}
+
+/** Returns " at" and a setting's range, with its heartbeat if that is not the other's; '' if the settings are equal. */
+export function atSettingInWords(setting: Timeouts, other: Timeouts): string {
+  if (isSameSetting(setting, other)) return '';
+  return ` at ${(setting.heartbeatMs === other.heartbeatMs ? rangeInWords : settingInWords)(setting)}`;
+}
+
 /**
  * Formats an improvement as a sentence: what to do, its gain and its cost. A second one says why CheckQuorum is part of it.
  *
@@ -91,25 +113,21 @@ export function improvementSentence(
   const [from, to] = [advised.outlook, recommended.outlook];
   const falls = (before: string, after: string): string =>
     before !== UNKNOWN ? `from ${before} to ${after}` : `to ${after}`;
-  const splitsMoreThan = (a: number, b: number): boolean => a > SAME_P99 * b + NEGLIGIBLE_SPLITS;
   const [fromMs, toMs] = [from.p99DowntimeMs ?? Infinity, to.p99DowntimeMs ?? Infinity];
   const gains = [
-    splitsMoreThan(from.splitVotes, to.splitVotes) &&
-      `split votes ${falls(splitVotesInWords(from), splitVotesInWords(to))}`,
+    splitsNotablyMore(from, to) && `split votes ${falls(splitVotesInWords(from), splitVotesInWords(to))}`,
     fromMs > SAME_P99 * toMs && `p99 downtime ${falls(duration(from.p99DowntimeMs), duration(toMs))}`,
   ].filter((gain) => gain !== false);
   const [fromMedianMs, toMedianMs] = [from.p50DowntimeMs ?? Infinity, to.p50DowntimeMs ?? 0];
   const costs = [
     price,
     toMedianMs > SAME_P99 * fromMedianMs && `a median ${duration(toMedianMs - fromMedianMs)} longer`,
-    splitsMoreThan(to.splitVotes, from.splitVotes) && `${splitVotesInWords(to)} split votes`,
+    splitsNotablyMore(to, from) && `${splitVotesInWords(to)} split votes`,
   ].filter((cost) => cost !== false);
-  const timeouts = (recommended.heartbeatMs === advised.heartbeatMs ? rangeInWords : settingInWords)(
-    recommended,
-  );
-  const at = isSameSetting(recommended, advised) ? '' : `at ${timeouts} `;
+  // On Live, an offer stays for a moment beside a newer recommendation, against which it may gain nothing.
+  const purpose = gains.length === 0 ? '' : ` to cut ${inSeries(gains)}`;
   const why = change.checkQuorum ? ` ${NEEDS_CHECK_QUORUM}` : '';
-  return `${action} ${at}to cut ${inSeries(gains)}, for ${inSeries(costs)}.${why}`;
+  return `${action}${atSettingInWords(recommended, advised)}${purpose}, for ${inSeries(costs)}.${why}`;
 }
 
 /** Returns improvements as `--json` has them. */

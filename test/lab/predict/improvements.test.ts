@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
 import { cancel, cancellable, newCancelFlag } from '../../../src/lab/predict/cancellation';
-import { whatHelps } from '../../../src/lab/predict/choice/improvements';
+import { improvementsFor, whatHelps } from '../../../src/lab/predict/choice/improvements';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
@@ -72,6 +72,26 @@ it('PreVote with CheckQuorum is offered at the range and with the figures of the
     /^Turn on PreVote and CheckQuorum at 200–400 ms, heartbeat 50 ms to cut .*\. Without CheckQuorum, a partial partition could then stop all commits\.$/,
   );
 });
+
+it.each([
+  [0.03, 100, []],
+  [0.3, 100, ['voter']],
+])(
+  'at the same p99, a split-vote rate that is %f higher in %i crashes is offered %j',
+  (splitVotes, crashes, kinds) => {
+    const question = questionOf('--nodes 4 --latency 15');
+    const size = { elections: crashes, seed: 1 };
+    const { recommended } = recommendRange(question);
+    const [offer] = improvementsFor(question, recommended, size);
+    const outlook = {
+      ...offer!.recommended.outlook,
+      splitVotes: offer!.recommended.outlook.splitVotes + splitVotes,
+    };
+    expect(
+      improvementsFor(question, { ...recommended, outlook }, size).map(({ change }) => change.kind),
+    ).toEqual(kinds);
+  },
+);
 
 it('a cancelled question stops simulating', () => {
   const question = questionOf('--nodes 4 --latency 14');

@@ -187,6 +187,18 @@ it('a range with too few trials in two modes is named once', async () => {
   expect(card()).toContain('A verdict on 150–300 ms needs 100 trials.');
 });
 
+it('ranges with too few trials that differ only in their heartbeat are named with it', async () => {
+  await live({}, [storedRun(300, 0, 2), storedRun(300, 0, 2, 460, { seed: 2, heartbeatMs: 50 })]);
+  expect(card()).toContain('A verdict on 150–300 ms, heartbeat 75 ms needs 100 trials.');
+});
+
+it('a measured range that beats the prediction for the same range is told from it by the heartbeat', async () => {
+  await live({}, [storedRun(500, 0, 2000, 300, { heartbeatMs: 50 })]);
+  expect(card()).toContain(
+    '150–500 ms, heartbeat 50 ms is best so far It measured better than the prediction for 150–500 ms, heartbeat 75 ms.',
+  );
+});
+
 it('Live says why no range is recommended', async () => {
   await live({ nodes: 3, loss: 0.6 });
   expect(card()).toContain('No range is recommended: timeouts do not compensate for more than 50% loss.');

@@ -15,9 +15,14 @@ import {
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
 import type { CauseName } from '../../../shared/predict/causes';
 import type { ClusterDescription } from '../../../shared/predict/description';
-import { withChange, withNeededCheckQuorum, type WhatHelps } from '../../../shared/predict/improvement';
+import {
+  splitsNotablyMore,
+  withChange,
+  withNeededCheckQuorum,
+  type WhatHelps,
+} from '../../../shared/predict/improvement';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
-import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../../shared/results/rangeRule';
+import { isWorthChanging, splitsClearlyLess } from '../../../shared/results/rangeRule';
 import { chooseRange } from './recommendRange';
 import { causesOf } from '../removedInputs';
 import { withShownFigures } from '../shownFigures';
@@ -66,8 +71,13 @@ function changesToTry(cluster: ClusterDescription): Change[][] {
   );
 }
 
-function comparedAsShown({ outlook: { p99DowntimeMs, splitVotes } }: AdvicePoint): ComparedRange {
-  return { p99Ms: p99DowntimeMs ?? Infinity, splitVotes };
+/** Judges a change by the figures that are shown. Split votes count only if its sentence can name them as a gain. */
+function isWorthAsShown({ outlook: from }: AdvicePoint, { outlook: to }: AdvicePoint): boolean {
+  const { splitVotes } = splitsNotablyMore(from, to) ? to : from;
+  return isWorthChanging(
+    { p99Ms: from.p99DowntimeMs ?? Infinity, splitVotes: from.splitVotes },
+    { p99Ms: to.p99DowntimeMs ?? Infinity, splitVotes },
+  );
 }
 
 interface Advised {
@@ -155,7 +165,7 @@ export function improvementsFor(
     const isMet = (name: GoalName): boolean => meets(goal, name, recommended.outlook);
     const keepsGoals = GOAL_NAMES.every((name) => isMet(name) || !meets(goal, name, advised.outlook));
     const elects = recommended.outlook.p99DowntimeMs !== null;
-    return elects && keepsGoals && isWorthChanging(comparedAsShown(advised), comparedAsShown(recommended))
+    return elects && keepsGoals && isWorthAsShown(advised, recommended)
       ? { change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } }
       : null;
   };

@@ -5,10 +5,13 @@ import { areRivals, sameDesign } from '../../../shared/pools/design';
 import { changeFrom, differencesOf, lostProtectionInWords } from '../../../shared/pools/designNames';
 import { hardwareInWords } from '../../../shared/pools/hardwareWords';
 import type { Pool } from '../../../shared/pools/pool';
-import { rowName, type RangeRow } from '../../../shared/pools/rangeRows';
+import { rowNameAmong, type RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
+import { timeoutsOf } from '../../../shared/predict/advice';
+import { settingInWords } from '../../../shared/predict/adviceFigures';
 import { changeInWords } from '../../../shared/predict/improvement';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
+import { isSameRange } from '../../../shared/predict/sameSetting';
 import { instabilityInWords } from '../../../shared/predict/stability';
 import { capitalised, inSeries, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -99,11 +102,14 @@ export function useVerdictWords() {
         headline: whyNone === null ? 'Looking for the best range…' : 'No verdict',
         why: whyNone ?? '',
       };
-    if (overruling !== undefined)
+    if (overruling !== undefined) {
+      const predicted = timeoutsOf(current.settings);
+      const inWords = isSameRange(overruling.timeouts, predicted) ? settingInWords : rangeInWords;
       return {
-        headline: `${rangeInWords(overruling.timeouts)} is best so far`,
-        why: `It measured better than the prediction for ${rangeInWords(current.settings)}.`,
+        headline: `${inWords(overruling.timeouts)} is best so far`,
+        why: `It measured better than the prediction for ${inWords(predicted)}.`,
       };
+    }
     const { headline, why } = current.verdict;
     const confirmed = answers.other === null ? confirmation() : '';
     if (!current.isPlainKeep || (!isBrief && openOffers.value === ''))
@@ -153,7 +159,7 @@ export function useVerdictWords() {
     const text = doubtsOn(pool)[0]?.text ?? '';
     const measured = table.rows.filter((row) => row.measured !== null);
     const row = measured.find(({ id }) => id === pool.id);
-    return row === undefined || measured.length === 1 ? text : `${rowName(row)}: ${text}`;
+    return row === undefined || measured.length === 1 ? text : `${rowNameAmong(table.rows, row)}: ${text}`;
   }
 
   const verdict = computed((): VerdictWords => {
@@ -203,7 +209,7 @@ function tooFewInWords(rows: readonly RangeRow[]): string {
       (measured?.summary.trials ?? Infinity) < TRIALS_FOR_P99,
   );
   // A range that was measured in two ways has two rows.
-  const names = [...new Set(short.map(rowName))];
+  const names = [...new Set(short.map((row) => rowNameAmong(rows, row)))];
   return names.length === 0
     ? ''
     : `A verdict on ${inSeries(names)} needs ${TRIALS_FOR_P99} trials${names.length > 1 ? ' of each' : ''}.`;
