@@ -54,7 +54,7 @@ function ladderOf({ settings, timing, sigma, levels }, input) {
       heartbeatMs,
       loss: at.loss,
       // Late messages are delayed as much as the others. Otherwise a slower link would be a steadier one.
-      latency: parseDistribution(`${at.latencyMs}+${at.latePercent}%:${at.latencyMs + 300}`),
+      latency: parseDistribution(`${at.latencyMs}+${at.latePercent}%:${Number(at.latencyMs) + 300}`),
       persist: parseDistribution(`lognormal:${at.writeMs}:${sigma}+${at.slowWritePercent}%:700`),
       writesPerSecond: at.writesPerSecond,
       stalls: { perDay: at.stallsPerDay, duration: { kind: 'exponential', meanMs: at.stallMs } },
