@@ -43,7 +43,7 @@ import { SweepLog } from '../lab/sweep/sweepLog';
 import { splitVoteTrials, tracedTrials, traceTrial } from '../lab/replay/trialTrace';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import { clusterQuestion } from '../shared/predict/adviceInputs';
-import { describeLive } from '../shared/predict/description';
+import { describeCluster } from '../shared/predict/description';
 import type { Experiment } from '../shared/experiment/experiment';
 import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
@@ -233,13 +233,13 @@ export function labBackend({
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) =>
-        predicted('recommendRange', clusterQuestion(describeLive(settings), target)),
+        predicted('recommendRange', clusterQuestion(describeCluster(settings), target)),
       whatHelps: ({ settings, target }) =>
-        predicted('whatHelps', clusterQuestion(describeLive(settings), target)),
+        predicted('whatHelps', clusterQuestion(describeCluster(settings), target)),
       prefer: ({ settings, nodes }) => predicted('settingsPreferring', settings, nodes),
-      stability: (cluster) => calculate('stabilityOf', [describeLive(cluster)]),
+      stability: (cluster) => calculate('stabilityOf', [describeCluster(cluster)]),
       forecast: ({ settings, system, faults }) =>
-        predicted('forecastFor', describeLive({ ...settings, ...faults, system })),
+        predicted('forecastFor', describeCluster({ ...settings, ...faults, system })),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
         predicted('runCaveatsIn', predictedExperimentOf({ settings, system, own })),
       predictCurve: (request) => predicted('predictCurve', request),

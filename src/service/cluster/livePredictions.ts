@@ -2,7 +2,7 @@ import type { RunningCluster } from '../../lab/predict/machineModel';
 import { LabError } from '../../shared/basics/errors';
 import { thin } from '../../shared/basics/histogram';
 import type { LabApi } from '../../shared/contract/calls';
-import { describeLive } from '../../shared/predict/description';
+import { describeCluster } from '../../shared/predict/description';
 import type { Prediction, PredictQuestion } from '../../shared/predict/prediction';
 import type { LiveCluster } from './liveCluster';
 
@@ -44,7 +44,7 @@ export function livePredictions(
       const own = running?.settings.nodes === settings.nodes ? faults : {};
       const { simulated, ...calculated } = await backend.predict(
         {
-          cluster: describeLive({ ...settings, ...own, system }),
+          cluster: describeCluster({ ...settings, ...own, system }),
           elections: jobs.isMeasuring ? 0 : elections,
           seed,
         },

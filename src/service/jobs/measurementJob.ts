@@ -28,7 +28,7 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { areRivals } from '../../shared/pools/design';
 import { NO_FAULTS } from '../../shared/pools/setup';
-import { describeLive } from '../../shared/predict/description';
+import { describeCluster } from '../../shared/predict/description';
 import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
 import type { OnCluster } from '../cluster/measuredClusters';
@@ -153,7 +153,7 @@ export class MeasurementJob<C extends LiveCluster> {
       const request = { ...method, trials: DEFAULT_MAX_TRIALS, withoutFaults: true };
       const withExperiments = ranges.map((range) => {
         const { settings } = range;
-        const described = describeLive({ ...settings, system: snapshot.system });
+        const described = describeCluster({ ...settings, system: snapshot.system });
         return { ...range, described, experiment: experimentOn({ ...snapshot, settings }, request) };
       });
       const { runs, compare } = await this.backend.openComparison(withExperiments, { target, mayContinue });

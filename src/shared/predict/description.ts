@@ -1,7 +1,7 @@
 import { MS_PER_DAY } from '../basics/quantity';
 import { MAX_CLIENT_LOAD, mostPerSecond, NO_LOAD } from '../cluster/load';
 import { ASSUMED_STALLS, type MachineSettings, type Stalls } from '../cluster/machineSettings';
-import { isDemonstrationLoad, type ClusterSettings, type CommonSettings } from '../cluster/settings';
+import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { medianOf } from '../delays/delayTail';
 import { type Distribution } from '../delays/distribution';
@@ -61,13 +61,6 @@ export function describeCluster(stated: Statement): ClusterDescription {
     writesPerSecond: writeRate ?? ASSUMED_WRITES_PER_SECOND,
     assumed: { persist: !stated.persist, stalls: !stated.stalls, writesPerSecond: writeRate === undefined },
   };
-}
-
-/** Describes the cluster on Live. The write rate of the demonstration load counts as assumed. */
-export function describeLive(live: Statement): ClusterDescription {
-  const cluster = describeCluster(live);
-  const isDemonstrated = typeof live.writesPerSecond !== 'number' && isDemonstrationLoad(live);
-  return isDemonstrated ? { ...cluster, assumed: { ...cluster.assumed, writesPerSecond: true } } : cluster;
 }
 
 export function describeExperiment(experiment: Experiment): ClusterDescription {

@@ -15,7 +15,7 @@ import { SYSTEMS } from '../systems';
 import { usualSettings } from '../systems/measured';
 import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
 import { adviceEnvironmentOf } from './adviceEnvironment';
-import { asSimulated, describeLive } from './description';
+import { asSimulated, describeCluster } from './description';
 
 /**
  * This file converts Live's cluster to an experiment and to the Advisor's inputs. Both take what they simulate from
@@ -82,7 +82,8 @@ export function withLiveCluster(experiment: Experiment, live: WantedCluster): Ex
 
 /** Returns a note if the advice for the user's disk rests on a write rate that the user did not state. */
 export function writeRateRemarks(live: ClusterSettings): Remark[] {
-  const { checkQuorum, blockingWrites, heartbeatMs, persist, writesPerSecond, assumed } = describeLive(live);
+  const { checkQuorum, blockingWrites, heartbeatMs, persist, writesPerSecond, assumed } =
+    describeCluster(live);
   const slowestMs = longestDelayMs(persist);
   // The advice allows for blocking writes until they are ruled out, which matters once a write outlasts a heartbeat.
   const mayBlock = blockingWrites !== false && slowestMs > heartbeatMs;
@@ -121,7 +122,7 @@ export interface AdvisedCluster {
 export function advisedCluster(live: WantedCluster): AdvisedCluster {
   const settings = withNodeTimeouts(asBuiltIn(live), []);
   const nodes = Math.max(FEWEST_NODES, settings.nodes);
-  const cluster = describeLive({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) });
+  const cluster = describeCluster({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) });
   return {
     environment: adviceEnvironmentOf(cluster),
     current: timeoutsOf(settings),

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
 import { modelOf } from '../../../src/lab/predict/clusterModel';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
-import { describeCluster, describeExperiment, describeLive } from '../../../src/shared/predict/description';
+import { describeCluster, describeExperiment } from '../../../src/shared/predict/description';
 import { experimentIn } from '../../main/cli/raftLab';
 
 const FOLLOWERS = 2;
@@ -40,8 +40,8 @@ it.each([2, 500])(
     const networkOf = (cluster) => expectedSpurious(cluster, null).rate!.network;
     const expected = networkOf(describeCluster(busy));
     expect(expected).toBeGreaterThan(networkOf(describeCluster(idle)));
-    expect(networkOf(describeLive(busy))).toBe(expected);
-    const model = modelOf(describeLive(busy));
+    expect(networkOf(describeCluster(busy))).toBe(expected);
+    const model = modelOf(describeCluster(busy));
     expect(model.spurious().rate(model.rulesAt(timeouts)).network).toBe(expected);
   },
 );

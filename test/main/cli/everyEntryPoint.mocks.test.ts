@@ -17,7 +17,7 @@ import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { beyondSetup, experimentOf, NO_FAULTS, setupOf } from '../../../src/shared/pools/setup';
 import { adviceRequestSchema, DEFAULT_GOAL, timingAt } from '../../../src/shared/predict/advice';
 import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
-import { describeLive } from '../../../src/shared/predict/description';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { loadRemarks, timingRemarks } from '../../../src/shared/predict/liveCluster';
 import { flagOf, SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
@@ -269,7 +269,7 @@ function figuresOf(cluster) {
   };
 }
 
-const onLive = (settings) => figuresOf(describeLive(liveSettingsSchema.parse(settings)));
+const onLive = (settings) => figuresOf(describeCluster(liveSettingsSchema.parse(settings)));
 
 function requestFor(live) {
   const form = withLiveSettings(FIRST_ENVIRONMENT, live);
@@ -368,7 +368,7 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
     const { settings: live, own } = setupOf(run);
     expect(beyondSetup(run).length > 0).toBe(NOT_ON_LIVE.includes(id));
     // A node that is down is a fault of Live, which no route takes along.
-    if (id === 'down') expect(figuresOf(describeLive({ ...live, ...own }))).toEqual(expected);
+    if (id === 'down') expect(figuresOf(describeCluster({ ...live, ...own }))).toEqual(expected);
     else if (!NOT_ON_LIVE.includes(id)) expectOnEveryRoute(id, live, expected);
   });
 });

@@ -7,7 +7,7 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
-import { describeLive } from '../../../src/shared/predict/description';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { click, oneWindow } from '../support';
 
 const { start } = oneWindow();
@@ -20,7 +20,7 @@ const answering =
   (request) =>
     Promise.resolve().then(() =>
       cached(known, JSON.stringify(request), () =>
-        answer(clusterQuestion(describeLive(request.settings), request.target)),
+        answer(clusterQuestion(describeCluster(request.settings), request.target)),
       ),
     );
 const [recommend, whatHelps] = [answering(recommendRange), answering(calculate)];

@@ -7,6 +7,7 @@ import {
   goalsInForce,
   meets,
   timeoutsOf,
+  withTimeouts,
   type AdvicePoint,
   type Change,
   type GoalName,
@@ -23,6 +24,7 @@ import {
 } from '../../../shared/predict/improvement';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { isWorthChanging, splitsClearlyLess } from '../../../shared/results/rangeRule';
+import { isFragile } from './fragility';
 import { chooseRange } from './recommendRange';
 import { causesOf } from '../removedInputs';
 import { withShownFigures } from '../shownFigures';
@@ -96,7 +98,8 @@ function betterWith(change: Change, question: RangeQuestion, before: Advised, si
     choice !== null &&
     instabilities.left.length === 0 &&
     point.minMs >= usualVoteMs(cluster) &&
-    meets(goal, 'spuriousPerDay', point.outlook);
+    meets(goal, 'spuriousPerDay', point.outlook) &&
+    !(goal.p99DowntimeMs < Infinity && isFragile(withTimeouts(cluster, point)));
   if (!isStable) return null;
   const estimate = model.crashesAt(point, size);
   const [from, to] = [before.estimate.compared(), estimate.compared()];

@@ -6,7 +6,7 @@ import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { MAX_LOSS, timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import { clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { CurveLine, CurveRequest, CurveSample } from '../../../shared/predict/curve';
-import { describeLive } from '../../../shared/predict/description';
+import { describeCluster } from '../../../shared/predict/description';
 import type { SimulatedCrashes } from '../../../shared/predict/prediction';
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { asSystemHasThem } from '../../../shared/systems/measured';
@@ -52,7 +52,7 @@ function sampleBetween(nodes: number, isSketch = false): SampleSize {
 }
 
 async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveRequest): Promise<CurveLine> {
-  const cluster = describeLive(settings);
+  const cluster = describeCluster(settings);
   const current = timeoutsOf(settings);
   const isPerNode = hasNodeTimeouts(settings);
   const recommended: Timeouts =
@@ -116,7 +116,7 @@ async function systemLine(
     const size = electionTimeoutMinMs === timeoutMs ? USUAL_SAMPLE : sampleBetween(settings.nodes, isSketch);
     const { simulated } = predictSystem(
       system,
-      { cluster: describeLive({ ...varied, system }), ...size },
+      { cluster: describeCluster({ ...varied, system }), ...size },
       null,
     );
     line.push(...pointOf(timeoutsOf(varied), simulated));

@@ -12,7 +12,7 @@ import { isNone } from '../../../shared/delays/distribution';
 import { withUsualJitter } from '../../../shared/delays/jitter';
 import { runningNodes, slowestLink } from '../../../shared/delays/places';
 import { MAX_LOSS, timeoutsOf, withTimeouts } from '../../../shared/predict/advice';
-import { asSimulated, describeLive, type ClusterDescription } from '../../../shared/predict/description';
+import { asSimulated, describeCluster, type ClusterDescription } from '../../../shared/predict/description';
 import { voteRoundTripMs } from '../../../shared/results/rangeRule';
 import { electionRules } from '../electionRules';
 import { FailureCases } from '../spurious/failureCases';
@@ -46,7 +46,7 @@ function roundedUp(ms: number): number {
 
 /** `preferLeaders` for the settings of a running cluster. */
 export function settingsPreferring(settings: ClusterSettings, preferred: readonly NodeId[]): ClusterSettings {
-  const chosen = preferLeaders(describeLive(settings), preferred);
+  const chosen = preferLeaders(describeCluster(settings), preferred);
   return withNodeTimeouts(withTimeouts(settings, timeoutsOf(chosen)), chosen.nodeTimeouts ?? []);
 }
 

@@ -12,7 +12,7 @@ import {
   type Durability,
 } from '../../../shared/cluster/settings';
 import { traitsInWords } from '../../../shared/cluster/traits';
-import { describeLive } from '../../../shared/predict/description';
+import { describeCluster } from '../../../shared/predict/description';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -67,7 +67,9 @@ const loadTip = computed(() => {
 });
 const writeRate = computed(() => tuning.entered.writesPerSecond ?? null);
 /** The write rate that applies while its field is empty. */
-const impliedRate = computed(() => describeLive({ ...tuning.wanted, writesPerSecond: null }).writesPerSecond);
+const impliedRate = computed(
+  () => describeCluster({ ...tuning.wanted, writesPerSecond: null }).writesPerSecond,
+);
 
 /** Whether the popover hides a setting that is not at its default. */
 const isMarked = computed(() => {
