@@ -57,6 +57,7 @@ export function fakeAdvice(request: AdviceRequest): Advice {
     forSplitLimit: null,
     badDay: BAD_DAY,
     trade: 'Half the split votes.',
+    firstFix: null,
     tradeParts: { lead: '', effect: 'half the split votes', proviso: '' },
     warnings: recommended.feasible ? [] : ['No setting meets all goals here.'],
     why: ['Downtime is the limit.'],
@@ -104,6 +105,7 @@ export function fakeRecommendation({ settings }): Recommendation {
   const recommended = { ...current, maxMs: current.minMs + 350 };
   return {
     hardship: null,
+    firstFix: null,
     current,
     recommended,
     forSplitLimit: null,

@@ -167,7 +167,12 @@ describe('the Advisor for another system', () => {
   ])('takes from %j only the nodes and network that were changed', async (change, taken, sources) => {
     const { advisor } = await withLive(change);
     advisor.system = 'etcd';
-    expect(advisor.request.environment).toEqual({ ...assumed.environment, ...taken });
+    expect(advisor.request.environment).toEqual({
+      ...assumed.environment,
+      preVote: true,
+      checkQuorum: true,
+      ...taken,
+    });
     expect(advisor.request.evidence!.sources).toEqual({ ...assumed.evidence.sources, ...sources });
   });
 });

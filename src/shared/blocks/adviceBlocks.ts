@@ -162,7 +162,7 @@ function settingsTable(advice: RangeAdvice, currentName: string): Block | null {
     hardship !== null && [
       `${hasUsualRate ? '…' : 'spurious elections'} ${failureCasesInWords([hardship])}`,
       ({ outlook: { spuriousInHardship: rate = null } }) =>
-        rate === null ? 'votes come too late' : predictedPerDay(rate),
+        rate === null ? 'replies too late' : predictedPerDay(rate),
     ],
   ];
   const shown = columns.filter((column) => column !== false);

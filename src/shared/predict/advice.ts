@@ -178,8 +178,8 @@ export interface Outlook extends FailoverFigures {
   readonly forGoal?: GoalDowntime;
   readonly spurious: SpuriousRate;
   /**
-   * The spurious elections per day in the recommendation's `hardship`, if it has one. Null if they are few, but a
-   * majority replies too late.
+   * The spurious elections per day in the recommendation's `hardship`, if it has one. Null if a majority then
+   * replies too late.
    */
   readonly spuriousInHardship?: number | null;
   /** The longest pause of the leader that causes no election, provided that no heartbeat is lost or late. */

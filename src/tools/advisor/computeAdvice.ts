@@ -35,7 +35,12 @@ import { assumptionsOf } from './words';
 import { USUAL_SAMPLE, type SampleSize } from '../../lab/predict/failovers/sampleSize';
 
 /** The part of the advice that `predict` gives too. The rest is evidence, which takes longer. */
-export type RangeAnswer = Omit<Advice, 'alternatives' | 'caveats' | 'leaders' | 'assumptions'>;
+export interface RangeAnswer extends Omit<Advice, 'alternatives' | 'caveats' | 'leaders' | 'assumptions'> {
+  /** Warnings about the cluster that no range answers. They come before the range's own. */
+  readonly alerts: readonly string[];
+  /** Warnings about inputs that are slow, unused or only assumed. */
+  readonly remarks: readonly string[];
+}
 
 /** Recommends a timeout range and heartbeat interval for the request's goals, with a verdict on each goal. */
 export function computeAdvice(request: AdviceRequest): Advice {
@@ -74,26 +79,31 @@ export function rangeAnswer(
     timing: timingAt(recommended, request.environment),
     binds: binding(goal, recommended),
     warnings: [
-      siteLossWarning(cluster),
       ...warnings,
       ...refuted.map((name) => `The simulated crashes miss the goal of ${goalInWords(name, goal)}.`),
       ...(forSplitLimit === null ? [] : ['If that is acceptable, state a downtime goal that allows it.']),
-      slowDiskWarning(request),
+    ],
+    alerts: [
+      siteLossWarning(cluster),
       episodeWarning(request.evidence?.episode, {
         survivesPauseMs: recommended.outlook.survivesPauseMs,
         currentPauseMs: current.outlook.survivesPauseMs,
         stall: cluster.stalls.duration,
         field: 'Mean stall duration',
       }),
-      ...linkWarnings(request),
     ].filter((warning) => warning !== null),
+    remarks: [slowDiskWarning(request), ...linkWarnings(request)].filter((warning) => warning !== null),
     why: [...recommendation.why, ...assumedCause(request, cluster, current)],
     verified,
     improvements: improvementsFor(question, recommended, limited),
   };
 }
 
-export function withEvidence(answer: RangeAnswer, cluster: ClusterDescription, size: SampleSize): Advice {
+export function withEvidence(
+  { alerts, remarks, ...answer }: RangeAnswer,
+  cluster: ClusterDescription,
+  size: SampleSize,
+): Advice {
   const { request, recommended, forSplitLimit, timing, why } = answer;
   const advised = withTimeouts(cluster, recommended);
   const limited = { ...size, budgetEvents: undefined };
@@ -109,6 +119,7 @@ export function withEvidence(answer: RangeAnswer, cluster: ClusterDescription, s
   });
   return {
     ...answer,
+    warnings: [...alerts, ...answer.warnings, ...remarks],
     why: recommended.feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],
     alternatives,
     caveats: rateCaveatsOf(advised),

@@ -2,6 +2,7 @@ import { unreachable } from '../../shared/basics/errors';
 import { duration, inSeries, percent } from '../../shared/basics/format';
 import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { slowestLink } from '../../shared/delays/places';
+import { valueOf } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
 import { areAssumed } from '../../shared/predict/inputSources';
@@ -60,7 +61,7 @@ function otherTimeout(vendorMs: number, finding: Finding): string | null {
 function reasonAgainst(vendor: JudgedSetting, { advised, judge }: Finding): string {
   const [ours, theirs] = [advised.point.outlook, vendor.point.outlook];
   if (!judge.isStable(vendor.setting)) return 'the latter would not keep the leader stable with these inputs';
-  const downtime = `a p99 downtime of ${duration(theirs.p99DowntimeMs)} instead of ${duration(ours.p99DowntimeMs)}`;
+  const downtime = `a p99 downtime of ${duration(valueOf(theirs, 'p99DowntimeMs'))} instead of ${duration(valueOf(ours, 'p99DowntimeMs'))}`;
   const missed = [...judge.goalsWith('fails', vendor), ...judge.goalsWith('unclear', vendor)].filter(
     (name) => judge.goal[name] !== Infinity,
   );

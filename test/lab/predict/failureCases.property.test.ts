@@ -2,6 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { ROUND_TRIP_FLAGS } from '../../../src/tools/advisor/cli/linkFlags';
+import { GOAL_FLAGS } from '../../../src/tools/advisor/cli/questionFlags';
 import { predict } from '../../../src/tools/advisor/cli/predict';
 import { majorityOf, serverIds } from '../../../src/shared/basics/ids';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
@@ -124,7 +126,9 @@ function brokenPromises({ flags, perDay }) {
 }
 
 it('every flag of predict is drawn, or excluded with a reason', () => {
-  expect(Object.keys({ ...DRAWS, ...EXCLUDED }).sort()).toEqual(Object.keys(predict.flags).sort());
+  // A round trip is another way to write the latency, and downtimeGoal.property.test.ts draws the goals.
+  const others = { ...ROUND_TRIP_FLAGS, ...GOAL_FLAGS };
+  expect(Object.keys({ ...DRAWS, ...EXCLUDED, ...others }).sort()).toEqual(Object.keys(predict.flags).sort());
 });
 
 it.each([

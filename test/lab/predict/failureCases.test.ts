@@ -55,7 +55,7 @@ describe('three regions', () => {
     expect(recommended.minMs).toBeLessThan(300);
     expect(recommended.feasible).toBe(true);
     expect(warnings[0]).toMatch(
-      /^For your downtime goal, \S+ ms gives up a stable leader without london\. Without that goal, use 300–/,
+      /^For your downtime goal, \S+ ms gives up a stable leader without london[^.]*\. Without that goal, use 300–/,
     );
     expect(recommendation(REGIONS, 300).recommended).toMatchObject({ minMs: 300, feasible: false });
   });

@@ -104,6 +104,20 @@ export function improvableCluster(seed: number): string {
   return drawnBy({ nodes, places, latency, loss, persist, transport, down, ...switches }, seed);
 }
 
+/** Returns the flags of a cluster whose timeouts are too long for a downtime goal, with that goal. */
+export function clusterWithGoal(seed: number): string {
+  const { nodes, latency, preVote, checkQuorum, transport } = DRAWS;
+  const draws = {
+    loss: ({ pick }) => pick(false, false, '0.01%', '0.1%'),
+    persist: ({ pick }) => pick(false, '2', 'lognormal:1:0.7', 'lognormal:3:0.6', '10'),
+    electionTimeout: ({ pick }) => pick('1000-2000', '1000-1200', '3000-6000'),
+    heartbeat: ({ pick }) => pick(false, '10%', '25%'),
+    writeRate: ({ pick }) => pick(false, 50, 500),
+    goalP99: ({ pick }) => pick(600, 800, 1000, 1500, 2000),
+  } satisfies Draws;
+  return drawnBy({ nodes, latency, preVote, checkQuorum, transport, ...draws }, seed);
+}
+
 function drawnBy(draws: Draws, seed: number): string {
   const random = seededRandom(seed);
   const pick = (...values: Value[]) => values[Math.floor(random() * values.length)];

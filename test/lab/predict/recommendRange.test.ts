@@ -72,7 +72,7 @@ describe('five nodes at 15 ms', () => {
   });
 
   it('are not slowed down by a downtime goal that they meet', () => {
-    expect(ask({}, { p99DowntimeMs: 5000 }).recommended).toEqual(ask().recommended);
+    expect(ask({}, { p99DowntimeMs: 5000 }).recommended).toMatchObject(ask().recommended);
   });
 
   it('get the narrowest range at half of a stated limit on split votes, with its price', () => {
@@ -112,7 +112,9 @@ describe('three nodes at 15 ms', () => {
   it('are told the price of 1% split votes, and pay it only if a downtime goal allows', () => {
     const { recommended, forSplitLimit } = ask({ nodes: 3 }, { splitVotes: 0.01 });
     expect([recommended.maxMs, recommended.feasible, forSplitLimit!.feasible]).toEqual([450, false, true]);
-    expect(ask({ nodes: 3 }, { splitVotes: 0.01, p99DowntimeMs: 9000 }).recommended).toEqual(forSplitLimit);
+    expect(ask({ nodes: 3 }, { splitVotes: 0.01, p99DowntimeMs: 9000 }).recommended).toMatchObject(
+      forSplitLimit!,
+    );
   });
 });
 
@@ -172,12 +174,12 @@ describe('on a fast network', () => {
     ]);
   });
 
-  it('a downtime goal narrows the range only as far as it needs to', () => {
+  it('a downtime goal lowers the minimum rather than narrow the range until it is fragile', () => {
     const usual = { ...fast, ...range(1000, 2000), heartbeatMs: 100 };
     expect(ask(usual, { p99DowntimeMs: 2500 }).recommended.maxMs).toBe(2000);
     const { recommended, why } = ask(usual, { p99DowntimeMs: 1650 });
-    expect(recommended).toMatchObject({ minMs: 1000, maxMs: 1700, feasible: true });
-    expect(why.at(-1)).toMatch(/narrowed for the downtime goal, and so has less margin on a bad day/);
+    expect(recommended).toMatchObject({ minMs: 800, maxMs: 1600, feasible: true });
+    expect(why[0]).toMatch(/^The minimum is lowered for the downtime goal/);
   });
 });
 
@@ -241,12 +243,12 @@ it('a flat p99 does not leave a range with three times the split votes', () => {
   expect(choose({ latencyMs: 30, preVote: true }).recommended.maxMs).toBe(700);
 });
 
-it('for a downtime goal, a dip in p99 where one election fewer suffices is found', () => {
+it('a downtime goal does not take the fragile 150–260 ms, whose p99 happens to dip below it', () => {
   const { recommended } = ask(
     { nodes: 6, latencyMs: 0.5, loss: 0.1, transport: 'udp' },
     { p99DowntimeMs: 560 },
   );
-  expect(recommended).toMatchObject({ minMs: 150, feasible: true });
+  expect(recommended).toMatchObject({ minMs: 120, feasible: true });
   expect(recommended.outlook.p99DowntimeMs).toBeLessThan(560);
 });
 

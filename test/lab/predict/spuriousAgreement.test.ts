@@ -159,8 +159,8 @@ it('calculated and simulated spurious elections agree within a factor of three o
 it.each([
   '--nodes 3 --down A --persist lognormal:12:0.8 --load 10',
   '--nodes 3 --down A --persist 2+2%:200 --load 20 --arrivals poisson --election-timeout 250-500 --heartbeat 75',
-  '--nodes 3 --down A --persist 2+10%:220 --load 2 --arrivals poisson --loss 5% --election-timeout 300-600 --heartbeat 75',
-  '--nodes 3 --persist lognormal:25:1 --load 5',
+  '--nodes 3 --down A --persist 2+10%:220 --load 2 --write-rate 2 --arrivals poisson --loss 5% --election-timeout 300-600 --heartbeat 75',
+  '--nodes 3 --persist lognormal:25:1 --load 5 --write-rate 5',
   '--nodes 5 --down A --persist 1+2%:exponential:300 --load 20 --arrivals poisson',
   '--nodes 5 --timer-noise 0+0.5%:100',
   '--nodes 5 --timer-noise exponential:15',

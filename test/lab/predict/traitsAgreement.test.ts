@@ -30,7 +30,13 @@ function elections(flags, { lossBursts = null, seconds = 60 } = {}) {
     found.ledMs += trial.observedMs! - trial.downtimeMs!;
     if (found.counted >= ENOUGH) break;
   }
-  const { perDay } = expectedSpurious(describeExperiment(stated), null).rate!;
+  // The nodes write only what the load sends, even if that is less than the assumed rate.
+  const { clientLoadPerSecond } = stated.cluster;
+  const asRun = {
+    ...describeExperiment(stated),
+    ...(clientLoadPerSecond > 0 && { writesPerSecond: clientLoadPerSecond }),
+  };
+  const { perDay } = expectedSpurious(asRun, null).rate!;
   const shortestTermMs = FEWEST_TIMEOUTS_PER_TERM * experiment.cluster.electionTimeoutMinMs;
   const isCountable = found.counted >= COUNTABLE && found.ledMs > shortestTermMs * found.counted;
   return { ...found, isCountable, perDay, ratio: (perDay * found.ledMs) / MS_PER_DAY / found.counted };

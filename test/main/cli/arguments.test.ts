@@ -213,10 +213,10 @@ describe('a wrong argument gets one sentence with what is allowed', () => {
     ['measure --kind steady --precision 0.01 --engine simulation', 'steady does not force an election'],
     [
       'launch',
-      'Unknown command "launch". Available commands: up, measure, sweep, run, schema, predict, runs, sweeps, label, compare, import, report, app, serve, advise, diagnose, watch, check, scenario, reproduce, worker.',
+      'Unknown command "launch". Available commands: up, measure, sweep, run, schema, runs, sweeps, label, compare, import, report, app, serve, predict, advise, diagnose, watch, check, scenario, reproduce, worker.',
     ],
     ['mesure', 'Unknown command "mesure". Did you mean measure?'],
-    ['', 'Specify a command: up, measure, sweep, run, schema, predict, runs'],
+    ['', 'Specify a command: up, measure, sweep, run, schema, runs'],
     ['predict --nodes 26', 'whole number of servers from 1 to 25'],
     ['predict --out results', 'Unknown flag --out for predict'],
     ['reproduce', 'Missing argument. Usage: raft-lab reproduce <what> [flags'],

@@ -35,7 +35,7 @@ function withoutVaried(cluster) {
 }
 const sweptIn = (out) => withoutVaried(describeExperiment(experimentsOf(sweepIn(flagsIn(out)))[0]!));
 
-it.each(['predict --trials 100', 'predict --trials 0', 'advise --no-check-quorum'])(
+it.each(['predict --trials 100', 'predict --trials 0', 'advise'])(
   '%s says what a deaf leader costs without CheckQuorum, and gives the command for the table',
   async (command) => {
     expect(await printed(`${command} --nodes 5 --latency 15 --pre-vote`)).toContain(
@@ -45,7 +45,7 @@ it.each(['predict --trials 100', 'predict --trials 0', 'advise --no-check-quorum
   },
 );
 
-it.each(['predict --check-quorum --trials 100', 'advise', 'advise --for etcd'])(
+it.each(['predict --check-quorum --trials 100', 'advise --check-quorum', 'advise --for etcd'])(
   '%s has CheckQuorum, and so says nothing of a deaf leader',
   async (line) => {
     expect(await printed(line)).not.toMatch(/deaf leader|raft-lab sweep/);

@@ -43,12 +43,12 @@ vi.mock('../../../src/shared/predict/prediction', async (original) => ({
 }));
 // `advise --json` would also advise on every other system, and rank the sites.
 vi.mock('../../../src/tools/advisor/cli/printedAdvice', () => ({
-  adviceAsText: (advice) => JSON.stringify(advice),
+  adviceAsText: ({ range, prediction }) => JSON.stringify({ range, prediction }),
 }));
 vi.mock('../../../src/tools/advisor/leaders', () => ({ leadersAdvice: () => [] }));
 
-/** States everything whose default differs between entry points. */
-const BASE = { nodes: '5', electionTimeout: '200-400', latency: '15', persist: '1' };
+/** Leaves out the write time and the switches, whose defaults every entry point must share. */
+const BASE = { nodes: '5', electionTimeout: '200-400', latency: '15' };
 const SLOW_DISK = { checkQuorum: 'on', persist: 'lognormal:15:1' };
 
 /**
@@ -94,7 +94,7 @@ const CASES = {
   transport: { value: 'tcp', beside: { loss: '2%' } },
   blockingWrites: { value: 'on', beside: { persist: 'lognormal:12:0.8' } },
   keySkew: { value: '0.5', beside: { load: '50' }, effect: 'none' },
-  durability: { value: 'memory', beside: { persist: undefined } },
+  durability: { value: 'memory' },
   crash: { value: 'pause', effect: 'none' },
   outage: { value: '900', beside: { kind: 'leader-pause' }, effect: 'unpredicted' },
   observe: { value: '900', beside: { kind: 'steady' }, effect: 'unpredicted' },
@@ -116,12 +116,6 @@ const CASES = {
 };
 
 const REFUSED = 'refused';
-
-/** The settings that `predict` takes and `advise` has no flag for. `advise` must take every other one. */
-const NOT_IN_ADVISE = [
-  ...['candidateTimeout', 'nodeTimeouts', 'leader', 'down', 'clients', 'leaseReads', 'durability'],
-  ...['timerNoise', 'timerQuantum', 'timerPhase'],
-];
 
 function flagsOf(settings: Record<string, string | undefined>) {
   const words = Object.entries(settings).map(([id, value]) => {
@@ -160,14 +154,15 @@ async function predicted(settings) {
   };
 }
 
-async function advised({ preVote, checkQuorum, load, ...others }) {
-  const switches = `${preVote ? '' : '--no-pre-vote'} ${checkQuorum ? '' : '--no-check-quorum'}`;
-  const rate = load === undefined ? '' : `--write-rate ${load}`;
-  const { code, out, err } = await raftLab(`advise ${switches} ${rate} ${flagsOf(others)}`);
-  if (code === 2 && err.startsWith('Unknown flag')) return REFUSED;
-  const { outlook } = JSON.parse(out).current;
-  // The write rate stands for the load's writes, but resets no timers.
-  return { ...(load === undefined && failoverIn(outlook)), spuriousPerDay: outlook.spurious.perDay };
+async function advised(settings) {
+  const { range, prediction } = JSON.parse((await raftLab(`advise ${flagsOf(settings)}`)).out);
+  // Ranges per node get no recommendation, and so only the figures of the prediction.
+  if (range === null) {
+    const { splitVoteRate, downtimeMs } = prediction.simulated.summary;
+    return { splitVotes: splitVoteRate.value, p50Ms: downtimeMs.p50, p99Ms: downtimeMs.p99 };
+  }
+  const { outlook } = range.current;
+  return { ...failoverIn(outlook), spuriousPerDay: outlook.spurious.perDay };
 }
 
 function failoverIn(figures) {
@@ -355,12 +350,11 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
       }
     }
     const wrong = Object.entries(answers).filter(([name, answer]) => {
-      if (answer === REFUSED) return name !== 'advise' || !NOT_IN_ADVISE.includes(id);
+      if (answer === REFUSED) return true;
       if (effect === 'unpredicted') return answer.p50Ms === expected.p50Ms;
       return Object.keys(answer).some((key) => answer[key] !== expected[key]);
     });
     expect(engines).not.toEqual([]);
-    if (NOT_IN_ADVISE.includes(id)) expect(answers.advise).toBe(REFUSED);
     expect(Object.fromEntries(wrong), `predict gives ${JSON.stringify(expected)}`).toEqual({});
 
     if (effect !== undefined) return;

@@ -36,7 +36,7 @@ describe.each(Object.entries(READ))('help %s', (command, read) => {
         : '';
 
   it('states the actual defaults, so that passing one changes nothing', async () => {
-    const ours = ['--trials', '--seed', '--json', ...wordsOf(own)];
+    const ours = ['--trials', '--seed', '--json', '--max-spurious-per-day', ...wordsOf(own)];
     const isRead = (flag: string) => !ours.includes(flag) && !(command === 'up' && flag === '--persist');
     const defaults = defaultsIn(await helpOf(command)).filter(([flag]) => isRead(flag));
     expect(defaults.length).toBeGreaterThanOrEqual(5);
@@ -78,7 +78,7 @@ it('the help of a command is one page, however it is asked for', async () => {
   expect(help).toMatch(
     /^Find an election timeout .*\n\nUsage:\n {2}\$ raft-lab advise \[flags\]\n\nSystem flags:\n/,
   );
-  expect(help).toMatch(/--no-pre-vote +Disable PreVote$/m);
+  expect(help).toMatch(/^ {2}--pre-vote +Before starting an election/m);
   for (const same of ['advise --help', 'advise -h', 'advise --nodes 5 --help']) {
     expect((await raftLab(same)).out).toBe(help);
   }

@@ -80,7 +80,7 @@ it('constant round trips between sites are an assumption, and not the best case'
   const [constant, varying] = [(await raftLab(line)).out, (await raftLab(`${line} --jitter 20`)).out];
   const rateIn = (out) => Number(/\(current\) +([\d.]+)%/.exec(out)[1]);
   expect(rateIn(varying)).toBeLessThan(rateIn(constant));
-  expect(constant).toContain('Round trips between sites are assumed constant');
+  expect(constant).toContain('round trips between sites are assumed constant');
   expect(constant).not.toContain('best case');
   expect(varying).not.toContain('assumed constant');
 });

@@ -87,7 +87,9 @@ describe('predict', () => {
     const slow = await asJson('--system etcd --trials 200 --persist 50+1%:3000');
     expect(slow.simulated.downtimeMs.p50).toBeGreaterThan(usual.simulated.downtimeMs.p50);
     expect(slow.spurious.perDay).toBeGreaterThan(usual.spurious.perDay + 1);
-    expect(slow.spurious.basis.join(' ')).toContain('Slow syncs on the leader, at 50 writes per second');
+    expect(slow.spurious.basis.join(' ')).toContain(
+      'Slow syncs on the leader, at 10 writes per second (assumed)',
+    );
   });
 
   it('gives one rate of spurious elections for the current range', async () => {

@@ -23,7 +23,9 @@ test.each(['predict', 'measure', 'sweep'])(
     const { out } = await raftLab(`${name} --help`);
     const { cluster } = JSON.parse((await raftLab('predict --system etcd --trials 0 --json')).out);
     expect(out).toMatch(new RegExp(`--nodes .*default: 5; with --system, ${cluster.nodes}\\)`));
-    expect(out).toMatch(new RegExp(`--load .*with --system, etcd ${cluster.clientLoadPerSecond}\\b`));
+    const load =
+      name === 'predict' ? `default: ${cluster.clientLoadPerSecond}\\)` : 'with --system, etcd 50\\b';
+    expect(out).toMatch(new RegExp(`--load .*${load}`));
     expect(out).toMatch(/--election-timeout .*default: 150-300; with --system, that system’s/);
   },
 );

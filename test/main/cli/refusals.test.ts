@@ -7,10 +7,10 @@ describe('a refused flag names what answers the question', () => {
   it.each([
     ['advise --outage 500', /Use --stall MS\. --outage is a flag of .*measure/],
     ['measure --goal-p99=500', /Use --fail-if "downtime p99 > MS"/],
-    ['predict --goal-p99 500', /for predict\. --goal-p99 is a flag of advise\./],
-    ['predict --fail-if x', /--fail-if is a flag of measure and run\./],
+    ['predict --present x', /for predict\. --present is a flag of advise/],
+    ['predict --system etcd --goal-p99 500', /does not apply with --system\. .*advise --for etcd/],
+    ['predict --fail-if x', /Use --goal-p99 MS.* --fail-if is a flag of measure and run\./],
     ['predict --kind steady', /--kind is a flag of measure and sweep\./],
-    ['advise --down 1', /--down is a flag of measure.* sweep/],
     ['advise --system etcd', /Use --for NAME\./],
     ['measure --heartbeat-ms 20', /Use --heartbeat\./],
     [

@@ -116,7 +116,7 @@ it('predict says that the cluster’s range has no effect if every node has its 
 it('advise gives no commit latency for a site whose leader CheckQuorum deposes', async () => {
   // Only a downtime goal keeps the minimum below the round trip to Singapore.
   const { out } = await raftLab(
-    'advise --places frankfurt+frankfurt+amsterdam+amsterdam+singapore --goal-p99 620',
+    'advise --places frankfurt+frankfurt+amsterdam+amsterdam+singapore --pre-vote --check-quorum --goal-p99 650',
   );
   expect(out).toMatch(/singapore \(E\) +no leader lasts/);
   expect(out).toMatch(/frankfurt \(A, B\) +kept .* no leader lasts/);

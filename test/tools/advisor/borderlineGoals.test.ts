@@ -15,11 +15,13 @@ const adviceFor = (system: SystemId, goal: Given['goal'], seed = 1) =>
 /** Returns the confidence intervals of a system's defaults, from as many crashes as a goal gets. */
 const intervalsOf = (system: SystemId) => {
   const { installed } = SYSTEMS[system];
-  return new SystemJudge(requestWith(system, { splitVotes: 1 }), installed).judge(installed).verified;
+  return new SystemJudge(requestWith(system, { splitVotes: 1, p99DowntimeMs: 120_000 }), installed).judge(
+    installed,
+  ).verified;
 };
 
 it.each([
-  ['etcd', { p99DowntimeMs: 4600 }, 'keep'],
+  ['etcd', { p99DowntimeMs: 4750 }, 'keep'],
   ['etcd', { p99DowntimeMs: 4000 }, 'lower'],
   ['etcd', { splitVotes: 0.1 }, 'raise'],
 ] as const)(

@@ -21,7 +21,7 @@ describe('advise', () => {
   it.each([
     ['--election-timeout 1000-2000', '500 ms (assumed)', '1000–2000 ms (current)'],
     ['--election-timeout 1000-2000 --heartbeat 500', '500 ms', '1000–2000 ms (current)'],
-    ['--heartbeat 50', '50 ms', '150–300 ms (default)'],
+    ['--heartbeat 50', '50 ms', '150–300 ms (current)'],
   ])('marks the timing that nobody entered: %s', async (flags, heartbeat, row) => {
     useSmallSamples();
     const { out } = await raftLab(`advise --nodes 3 ${flags}`);
@@ -38,15 +38,17 @@ describe('advise', () => {
   });
 
   it('recommends a minimum with which healthy leaders last on a bad day', async () => {
-    const { out } = await raftLab('advise --nodes 3 --latency 40');
+    const { out } = await raftLab('advise --nodes 3 --latency 40 --pre-vote --check-quorum');
     expect(out).toMatch(/keeps a stable leader even on a bad day/);
     expect(out).not.toContain('deposes healthy leaders');
   });
 
   it('takes the write rate of an implementation whose replies wait for slow writes', async () => {
     useSmallSamples();
-    const slow = 'advise --nodes 3 --persist lognormal:12:0.8';
-    expect((await raftLab(slow)).out).toMatch(/even with one node down[^]+10 syncs per second \(assumed\)/);
+    const slow = 'advise --nodes 3 --persist lognormal:12:0.8 --pre-vote --check-quorum';
+    expect((await raftLab(slow)).out).toMatch(
+      /even if heartbeats wait for writes[^]+10 syncs per second \(assumed\)/,
+    );
     expect((await raftLab(`${slow} --write-rate 0`)).out).toMatch(
       /Recommended {2}150–[^]+0 syncs per second \(entered\)/,
     );
@@ -83,7 +85,7 @@ describe('advise', () => {
   it('agrees with predict in every figure for the same inputs', async () => {
     const inputs =
       '--nodes 4 --latency 40 --loss 1% --transport udp --persist 5 --election-timeout 300-400 --json';
-    const advice = JSON.parse((await raftLab(`advise --no-check-quorum ${inputs}`)).out);
+    const advice = JSON.parse((await raftLab(`advise --pre-vote ${inputs}`)).out);
     const { recommendation } = JSON.parse((await raftLab(`predict --pre-vote ${inputs}`)).out);
     const { minMs, maxMs, heartbeatMs, outlook } = recommendation.recommended;
     expect(minMs).toBe(300);
@@ -168,7 +170,7 @@ describe('advise', () => {
   it('lists its inputs and all systems with --json, and exits with 1 if no setting meets the goals', async () => {
     useSmallSamples();
     const { code, out } = await raftLab(
-      'advise --no-pre-vote --nodes 3 --goal-p99 50ms --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
+      'advise --check-quorum --nodes 3 --goal-p99 50ms --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
     );
     expect(code).toBe(1);
     const advice = JSON.parse(out) as Record<string, unknown>;
@@ -185,7 +187,14 @@ describe('advise', () => {
     ['--goal-p99 soon', /--goal-p99 must be a number of milliseconds from 5 to 120000.*; got "soon"/],
     ['--for zookeeper', /--for must be etcd, k3s, consul, .* or rabbitmq; got "zookeeper"/],
     ['--round-trip 2 --latency 1', /use only one/],
-    ['--loss 0.9', /--loss must be a probability from 0 to 0.5.*; got "0.9"/],
+    ['--loss 0.9', /do not compensate for more than 50% loss/],
+    ['--for etcd --loss 0.9', /--loss must be at most 50%/],
+    ['--for etcd --nodes 2', /--nodes must be at least 3/],
+    ['--for etcd --load 50', /--load does not apply with --for\. .*--write-rate N/],
+    ['--for etcd --down 1', /--down does not apply with --for\. .*predict --system etcd --down/],
+    ['--for rabbitmq --check-quorum', /CheckQuorum is always off/],
+    ['--goal-p99 900 --node-timeout A=100-200', /--goal-p99 does not apply with --node-timeout/],
+    ['--max-split 1% --trials 0', /--max-split does not apply with --trials 0/],
     ['--for etcd --election-timeout 100-200', /do not apply with --for.*--present.*predict --system etcd/],
     ['--for nats --heartbeat 20', /has no timeout settings.*leave out --for/],
     ['--for consul --no-pre-vote', /advise --for consul --present 'raft_prevote_disabled = true'/],

@@ -52,7 +52,7 @@ describe('the advice', () => {
     const { recommended, verified } = given;
     expect(recommended.outlook).toMatchObject({
       p50DowntimeMs: verified.p50DowntimeMs,
-      p99DowntimeMs: verified.p99DowntimeMs.value,
+      forGoal: { p99Ms: verified.p99DowntimeMs.value },
       splitVotes: verified.splitVotes.value,
     });
     expect(verified.p99DowntimeMs.low).toBeLessThan(verified.p99DowntimeMs.high!);
@@ -69,7 +69,7 @@ describe('the advice', () => {
   it('ignores slack in the downtime goal, and shows the result of a stricter goal', () => {
     const pointAt = (goal) =>
       given.alternatives.find(({ instead }) => instead === `p99 downtime up to ${goal}`)!.point;
-    expect(pointAt('1000 ms')).toEqual(given.recommended);
+    expect(given.recommended).toMatchObject(pointAt('1000 ms')!);
     expect(pointAt('250 ms')!.outlook.p99DowntimeMs).toBeLessThan(250);
   });
 });

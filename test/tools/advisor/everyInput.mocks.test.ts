@@ -1,6 +1,7 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { SYSTEMS, systemIdSchema, type SystemId } from '../../../src/shared/systems';
+import { typedName } from '../../../src/terminal/commandLine/words';
 import { candidatesFor, DEFAULT_SHAPE } from '../../../src/tools/advisor/candidates';
 import { advise } from '../../../src/tools/advisor/cli/command';
 import { raftLab } from '../../main/cli/raftLab';
@@ -51,6 +52,16 @@ const INPUTS: Readonly<Record<string, readonly Case[]>> = {
   blockingWrites: [['--blocking-writes', '--persist 20']],
   seed: [['--seed 5']],
 };
+
+/** The cases that differ without --for, where the switches are off and the leader needs no replies. */
+const OF_BUILT_IN: typeof INPUTS = {
+  preVote: [['--pre-vote']],
+  checkQuorum: [['--check-quorum', '--loss 5%']],
+  writeRate: [['--write-rate 100', '--persist 2+0.001%:60000 --blocking-writes']],
+};
+
+/** Valid values of the flags that only the built-in nodes take, where 1 is none. */
+const OTHER_VALUES = { candidateTimeout: '100-200', nodeTimeout: 'A=100-200' };
 
 interface Answer {
   readonly isRefused: boolean;
@@ -105,8 +116,18 @@ function onlyConfirms(system: SystemId | null, key: string): boolean {
 }
 
 describe('the inputs of advise', () => {
-  it('are all in the table', () => {
-    expect([...Object.keys(INPUTS), ...NOT_INPUTS].toSorted()).toEqual(Object.keys(advise.flags).toSorted());
+  it('are in the table, or else refused with --for', async () => {
+    const others = Object.entries(advise.flags).filter(
+      ([key]) => !(key in INPUTS) && !NOT_INPUTS.includes(key),
+    );
+    for (const [key, { placeholder, choices }] of others) {
+      const value = placeholder === null ? '' : (choices?.[0] ?? OTHER_VALUES[key] ?? '1');
+      const { code, err } = await raftLab(`advise --for etcd ${typedName(key)} ${value}`.trim());
+      expect([code, err]).toEqual([
+        2,
+        expect.stringContaining(`${typedName(key)} does not apply with --for`),
+      ]);
+    }
   });
 
   const clusters = { nodes: '--nodes 3', places: '--places a+b+c@30' };
@@ -118,7 +139,7 @@ describe('the inputs of advise', () => {
         const ignored: string[] = [];
         for (const [key, cases] of Object.entries(INPUTS)) {
           if (onlyConfirms(system, key)) continue;
-          for (const [words, beside = ''] of cases) {
+          for (const [words, beside = ''] of (system === null && OF_BUILT_IN[key]) || cases) {
             const without = await answerTo(system, `${cluster} ${beside}`);
             const given = await answerTo(system, `${key === clusterKey ? '' : cluster} ${beside} ${words}`);
             const isAdmitted = given.admissions.some((sentence) => !without.admissions.includes(sentence));

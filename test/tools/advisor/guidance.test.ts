@@ -23,7 +23,7 @@ describe('etcd’s rule of ten round trips', () => {
       /ten round trips\. The advice is a timeout of 1000 ms, not 3500 ms, because it meets the goals/,
     );
     expect(guidanceFor('etcd', { ...roundTrip(130), goal: { p99DowntimeMs: 4000 } })).toContain(
-      '750 ms, not 1300 ms, because the latter misses your goal',
+      '700 ms, not 1300 ms, because the latter misses your goal',
     );
   });
 

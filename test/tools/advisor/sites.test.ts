@@ -68,10 +68,11 @@ describe('advise --jitter', () => {
   });
 
   it.each([
-    ['', /add --latency, --round-trip or --places/],
+    ['', /set a latency too/],
+    ['--for etcd', /add --latency, --round-trip or --places/],
     ['--latency 2', /jitter of 5 ms exceeds the latency/],
     ['--latency uniform:10:20', /varies already/],
-    ['--places a+b+c@30 --latency uniform:10:20', /varies already/],
+    ['--for etcd --places a+b+c@30 --latency uniform:10:20', /varies already/],
     ['--round-trip 30 --round-trip-p99 60', /both set the spread/],
   ])('is refused with "%s"', async (flags, message) => {
     const { code, err } = await raftLab(`advise --jitter 5 ${flags}`);

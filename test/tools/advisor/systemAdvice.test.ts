@@ -254,6 +254,7 @@ it('a term that times out while its votes are in flight is no split vote, in adv
     ...settingsWith('etcd', present.setting),
     nodes: 3,
     latency: latency.delay,
+    persist: delay('0').delay,
     clientLoadPerSecond: 0,
   };
   const { summary, lostTermRate } = predictSystem(
@@ -287,6 +288,7 @@ it.each(['etcd', 'ovsdb', 'nats'] as const)('predict and advise agree on %s unde
     ...settingsWith(system, present.setting),
     loss: 0.05,
     latency: delay('1').delay,
+    persist: delay('0').delay,
     clientLoadPerSecond: 0,
   };
   const { simulated, spurious } = predictSystem(

@@ -161,7 +161,7 @@ function currentInWords(current: AdvicePoint, recommended: AdvicePoint): string 
 }
 
 function effectOfLowering({ current: { outlook: from }, recommended: { outlook: to } }: Finding): string {
-  const pause = `the leader still survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
+  const pause = `the leader ${to.survivesPauseMs < from.survivesPauseMs ? 'still ' : ''}survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
   const before = from.p99DowntimeMs === null ? '' : ` instead of ${duration(from.p99DowntimeMs)}`;
   return `a p99 downtime of ${duration(to.p99DowntimeMs)}${before}, and ${pause}`;
 }

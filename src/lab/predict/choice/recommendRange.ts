@@ -114,7 +114,7 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
   const shown = (point: AdvicePoint): AdvicePoint => withShownFigures(point, cluster, limited);
   const rule = ruleFor(question);
   const { goal } = rule;
-  const hardship = instabilities.deciding && plainest(instabilities.deciding, rule);
+  const hardship = hardshipOf(instabilities, rule);
   const withHardship = (point: AdvicePoint): AdvicePoint =>
     hardship === null
       ? point
@@ -182,12 +182,20 @@ export function fragileWidthOf({ recommended, badDay }: RangeAdvice, cluster: Cl
 }
 
 /** Returns the failure case to name as the reason for a change. A usual day with an unstated trait is the plainest. */
-function plainest(deciding: Instability, rule: StabilityRule): FailureCase {
+function hardshipOf({ cured, deciding }: Instabilities, rule: StabilityRule): FailureCase | null {
+  const usual = cured.find(({ kind }) => kind === 'usual-day');
+  if (usual !== undefined || deciding === null) return usual ?? null;
+  if (rule.model.spurious().rate(rule.model.rulesAt(rule.current)).perDay <= rule.goal.spuriousPerDay)
+    return cured[0] ?? deciding;
+  // Timeouts that fail as the nodes run fail in every case, so only the deciding one says what the change is for.
   const { traits } = deciding;
-  const usual = { kind: 'usual-day', traits } as const;
-  const spuriousPerDay = traits === undefined ? 0 : (rule.perDayIn(usual, rule.current) ?? 0);
-  const instability: Instability = { ...usual, spuriousPerDay };
-  return spuriousPerDay > rule.goal.spuriousPerDay ? instability : deciding;
+  if (traits === undefined) return deciding;
+  const usualDay = { kind: 'usual-day', traits } as const;
+  const instability: Instability = {
+    ...usualDay,
+    spuriousPerDay: rule.perDayIn(usualDay, rule.current) ?? 0,
+  };
+  return instability;
 }
 
 function withoutDowntimeGoal(question: RangeQuestion): RangeQuestion {

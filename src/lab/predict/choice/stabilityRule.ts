@@ -145,11 +145,10 @@ export class StabilityRule {
     return null;
   }
 
-  /** Returns the spurious elections per day in a failure case; null if only replies that come too late speak against it. */
+  /** Returns the spurious elections per day in a failure case, or null if a majority then replies too late. */
   perDayIn(failureCase: FailureCase, timeouts: Timeouts): number | null {
-    const perDay = this.model.failureCases().perDayIn(failureCase, this.model.rulesAt(timeouts));
     const isLate = this.instabilitiesOf(timeouts).some((one) => 'replyMs' in one && covers(one, failureCase));
-    return isLate && perDay <= this.goal.spuriousPerDay ? null : perDay;
+    return isLate ? null : this.model.failureCases().perDayIn(failureCase, this.model.rulesAt(timeouts));
   }
 
   /**

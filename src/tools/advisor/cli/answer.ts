@@ -97,7 +97,8 @@ export function answerTo(flags: QuestionFlags, texts: Texts, id?: SystemId, need
   const warnings = withheld.length > 0 || range !== null ? withheld : instabilityWarnings(question, rules);
   const onLoad = id === undefined && prediction.simulated && cappedLoadInWords(cluster);
   const loadCaveats = onLoad ? [`${onLoad} ${FULL_LOAD}`] : [];
-  if (flags.json) for (const sentence of [...warnings, ...loadCaveats]) note(sentence);
+  if (flags.json)
+    for (const sentence of [...warnings, ...(range?.alerts ?? []), ...loadCaveats]) note(sentence);
   if (id === undefined) noteWarnings(cluster, range);
   return {
     asked: {

@@ -61,7 +61,9 @@ function equalMembers(id: SystemId, flags: Values<typeof CLUSTER_FLAGS>, texts: 
       [...texts.keys()].filter((key) => key !== 'nodeTimeout'),
     );
   // `clusterOf` would refuse the flags that only a measurement of this system lacks, in a measurement's words.
-  const omitted = Object.fromEntries([...BUILT_IN_ONLY, 'leader', 'persist'].map((key) => [key, undefined]));
+  const omitted = Object.fromEntries(
+    [...BUILT_IN_ONLY, 'leader', 'persist', 'trials'].map((key) => [key, undefined]),
+  );
   // A measurement sends commands by default, but a prediction is for an idle leader, as the advice is.
   const load = flags.load ?? (flags.clients === undefined ? '0' : undefined);
   const settings = clusterOf({ ...flags, ...omitted, load, system });

@@ -18,12 +18,12 @@ import type { Answer } from './answer';
 import { answerBlocks, predictionAsText } from './printedPrediction';
 
 /** Formats the answer of `predict`, followed by the evidence for its range. */
-export function adviceAsText({ prediction, asked, advice: withEvidence }: Answer): string {
+export function adviceAsText({ prediction, asked, range, advice: withEvidence }: Answer): string {
   const advice = withEvidence();
-  if (advice === null) return predictionAsText(prediction, asked, null);
+  if (range === null || advice === null) return predictionAsText(prediction, asked, null);
   const { current, recommended, caveats, assumptions } = advice;
   return blocksAsText([
-    answerBlocks(prediction, asked, advice),
+    answerBlocks(prediction, asked, { ...range, why: advice.why }),
     text(isSameSetting(recommended, current) ? [] : caveatsInWords(caveats, recommended), 'warn'),
     text(
       'This range is for your own implementation. For etcd, Consul or another system, run raft-lab advise --for <system>.',

@@ -100,12 +100,13 @@ export function predictionAsText(prediction: Prediction, asked: Asked, range: Ra
 export function answerBlocks({ simulated }: Prediction, asked: Asked, range: RangeAnswer): Block[] {
   const { settings } = asked;
   return blocksOf(
-    text(asked.warnings, 'warn'),
+    text([...asked.warnings, ...range.alerts], 'warn'),
     recommendationLead(range, isAssumedHeartbeat(range.request, range.recommended.heartbeatMs)),
     text(`Now: ${settingsInWords(asked)}`, 'soft'),
     tradeBlocks(range, 'current', [
       facts(winRows(predictedWins(simulated, asked), `Who wins at ${rangeInWords(settings)}`)),
       caveatBlocks(asked),
+      text(range.remarks, 'warn'),
     ]),
     onDeafLeader(asked, range),
   );
