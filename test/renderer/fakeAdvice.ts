@@ -57,6 +57,7 @@ export function fakeAdvice(request: AdviceRequest): Advice {
     forSplitLimit: null,
     badDay: BAD_DAY,
     trade: 'Half the split votes.',
+    hardship: null,
     firstFix: null,
     tradeParts: { lead: '', effect: 'half the split votes', proviso: '' },
     warnings: recommended.feasible ? [] : ['No setting meets all goals here.'],

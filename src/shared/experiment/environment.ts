@@ -54,7 +54,7 @@ export const statedEnvironmentSchema = environmentSchema.extend({
   stall: z.optional(distributionSchema),
   /** Stalls per node per day. */
   stallsPerDay: z.optional(stallRateSchema),
-  /** Durable writes per second on each node. Defaults to the rate of the load. */
+  /** Durable writes per second on each node. See `describeCluster` for the default. */
   writesPerSecond: z.optional(writeRateSchema),
 });
 export type StatedEnvironment = z.infer<typeof statedEnvironmentSchema>;

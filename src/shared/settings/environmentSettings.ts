@@ -90,7 +90,7 @@ export const ENVIRONMENT_SETTINGS = {
   writeRate: setting('writeRate', {
     label: 'Write rate',
     about:
-      'Log syncs per second on each server, by which the timeouts are judged. Defaults to the rate of the load.',
+      'Log syncs per second on each server, by which the timeouts are judged. Defaults to 10, or to the rate of the load if that is higher.',
     path: 'environment.writesPerSecond',
     phrase: ({ environment: { writesPerSecond: rate } }) =>
       rate === undefined ? 'assumed write rate' : `${threeDigits(rate)} writes/s`,

@@ -8,7 +8,7 @@ import { wilson } from '../../../src/shared/basics/proportion';
 import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
 import { oneWay } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';
-import { SYSTEMS, systemIdSchema } from '../../../src/shared/systems';
+import { systemIdSchema } from '../../../src/shared/systems';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
 import { requestFor } from '../../tools/advisor/requests';
@@ -68,8 +68,10 @@ it.each([...KNOWN, ...DRAWN])('a goal is met on the Raft core, idle and busy: %s
   }
 });
 
+const AT_THEIR_SHORTEST = ['nats', 'nomad'];
+
 /** The Raft core does not follow another system's rules, so its own model checks the advice, on other random numbers. */
-it.each(systemIdSchema.options.filter((id) => SYSTEMS[id].needs !== null))(
+it.each(systemIdSchema.options.filter((id) => !AT_THEIR_SHORTEST.includes(id)))(
   'so is a goal for %s',
   (system) => {
     const random = seededRandom(system.length);

@@ -182,7 +182,6 @@ describe('the advisor screen', () => {
       electionTimeoutMinMs: 200,
       electionTimeoutMaxMs: 400,
       heartbeatMs: 50,
-      preVote: true,
       latency: { kind: 'lognormal', medianMs: 0.75 },
       loss: 0.0001,
     });

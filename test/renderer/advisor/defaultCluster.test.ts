@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { FIRST_ENVIRONMENT, inputsOf, withRoundTrip } from '../../../src/renderer/state/advisor/environment';
 import { ASSUMED_CONDITIONS, oneWay } from '../../../src/shared/predict/adviceInputs';
 
-it('with nothing entered, the Advisor assumes the cluster of advise --for', () => {
+it('with nothing entered, the Advisor assumes the network and disk of advise --for, and plain Raft', () => {
   expect(inputsOf(FIRST_ENVIRONMENT).environment).toEqual({
     ...ASSUMED_CONDITIONS,
     nodes: 5,
-    preVote: true,
-    checkQuorum: true,
+    preVote: false,
+    checkQuorum: false,
   });
 });
 

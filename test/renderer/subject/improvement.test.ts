@@ -65,7 +65,7 @@ it('each offered change is a predicted row, one click makes it current, and Undo
 });
 
 it.each([
-  ['PreVote', { ...LAN, nodes: 4 }, /^150–300 ms, 4 nodes, PreVote, CheckQuorum$/, { nodes: 4 }],
+  ['PreVote', { ...LAN, nodes: 4 }, /^200–400 ms, 4 nodes, PreVote, CheckQuorum$/, { nodes: 4 }],
   ['two more nodes', { nodes: 3, preVote: true }, /^150–500 ms, 5 nodes.*CheckQuorum$/, { nodes: 5 }],
 ])(
   'a click on %s turns on the CheckQuorum that it needs, and one Undo reverts all',

@@ -210,14 +210,14 @@ it.each([
   'a slow disk’s assumed write rate is named until blocking writes are ruled out',
   async ({ blockingWrites, isSaid }) => {
     const { text } = await live({ persist: { kind: 'lognormal', medianMs: 12, sigma: 0.8 }, blockingWrites });
-    expect(text().includes('Assumes 2 writes per second.')).toBe(isSaid);
+    expect(text().includes('Assumes 10 writes per second.')).toBe(isSaid);
   },
 );
 
 it('with CheckQuorum and an entered disk, the settings say that the write rate is assumed until it is entered', async () => {
   const { text } = await live({ persist: SLOW, checkQuorum: true });
-  expect(text()).toContain('Assumes 2 writes per second.');
+  expect(text()).toContain('Assumes 10 writes per second.');
   await showMoreSettings();
   await enter('Write rate', '2');
-  expect(text()).not.toContain('Assumes 2 writes');
+  expect(text()).not.toContain('Assumes 10 writes');
 });

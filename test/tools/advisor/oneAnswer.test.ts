@@ -104,5 +104,5 @@ it('rows that differ only in the heartbeat show it', async () => {
     await printed(
       'predict --election-timeout 600-1200 --heartbeat 400 --transport udp --latency 1 --loss 0.05%',
     ),
-  ).toMatch(/600–1200 ms \(current\) +400 ms .*\n +600–1200 ms \(new\) +[12]\d\d ms/);
+  ).toMatch(/600–1200 ms \(current\) +400 ms .*\n +600–1200 ms \(new\) +300 ms/);
 });

@@ -31,7 +31,7 @@ const medianMs = computed(() => {
   return isMeasured.value ? Number(ms.toPrecision(3)) : ms;
 });
 const p99Ms = computed(() => shownP99Ms(write.value));
-const hasTail = computed(() => write.value.kind !== 'fixed');
+const hasTail = computed(() => stated.value !== null && stated.value.kind !== 'fixed');
 const unsupported = computed(() => whyNotSet('persist', tuning.system));
 const note = computed(() => {
   if (stated.value === null) return 'assumed';
@@ -107,7 +107,7 @@ const { asking, load } = useDelayFile((file, _, parts) => {
     v-bind="WRITE_LIMITS.p99"
     :label="`${LABEL}, p99`"
     shown-label="p99"
-    :optional="String(medianMs)"
+    :optional="stated === null ? threeDigits(p99Ms) : String(medianMs)"
     :empty="!hasTail"
     :refusal="p99Refusal"
     :disabled="unsupported !== null"
