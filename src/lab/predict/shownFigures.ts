@@ -19,7 +19,8 @@ import { modelOf, sampleOf } from './clusterModel';
 import { stabilityRules } from './electionRules';
 import { coreCrashes, needsCore } from './failovers/coreCrashes';
 import { crashExperiment } from './failovers/crashExperiment';
-import { USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
+import type { Crashes } from './failovers/crashes';
+import { BAD_DAY_SAMPLE, USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
 
 /** This file is the only source of the predicted figures that are shown for a setting of the built-in nodes. */
 
@@ -83,26 +84,33 @@ export function withShownFigures(
   };
 }
 
-/** Returns the one of `busyAndIdle` with the longer p99 downtime. */
-export function slowerLeader(cluster: ClusterDescription, size: SampleSize): ClusterDescription {
-  const p99Of = (leader: ClusterDescription): number => shownFigures(leader, size).p99DowntimeMs ?? Infinity;
-  return busyAndIdle(cluster).reduce((slower, leader) => (p99Of(leader) > p99Of(slower) ? leader : slower));
+/**
+ * Returns the crashes of the one of `busyAndIdle` with the longer p99 downtime. They are always the failover model's,
+ * because the few crashes that the Raft core can afford under load say less about a p99.
+ */
+export function slowerLeader(
+  cluster: ClusterDescription,
+  size: SampleSize,
+): { readonly crashes: Crashes; readonly writesPerSecond: number } {
+  return busyAndIdle(cluster)
+    .map((leader) => ({
+      crashes: sampleOf(leader, size.seed).take(size),
+      writesPerSecond: leader.clientLoadPerSecond,
+    }))
+    .reduce((slower, one) => (one.crashes.p99Ms() > slower.crashes.p99Ms() ? one : slower));
 }
 
 export function goalDowntime(cluster: ClusterDescription, size: SampleSize): GoalDowntime {
-  const leader = slowerLeader(cluster, size);
-  return { p99Ms: shownFigures(leader, size).p99DowntimeMs, writesPerSecond: leader.clientLoadPerSecond };
+  const { crashes, writesPerSecond } = slowerLeader(cluster, size);
+  return { p99Ms: crashes.p99Ms() < Infinity ? crashes.p99Ms() : null, writesPerSecond };
 }
-
-/** The most crashes of a bad day. Each costs more than one of a usual day, and more of them split. */
-const BAD_DAY_CRASHES = 6000;
 
 /** Predicts a cluster with jitter, and slower messages and writes. */
 export function badDayOf(cluster: ClusterDescription, size = USUAL_SAMPLE): BadDay {
   const slower = onBadDay(cluster);
   return {
     writeMs: medianOf(slower.persist),
-    ...shownFigures(slower, { ...size, elections: Math.min(size.elections, BAD_DAY_CRASHES) }),
+    ...shownFigures(slower, { ...size, elections: Math.min(size.elections, BAD_DAY_SAMPLE.elections) }),
     spuriousPerDay: modelOf(slower).spurious().rate(stabilityRules(slower)).perDay,
   };
 }

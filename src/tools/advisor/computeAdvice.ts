@@ -66,6 +66,7 @@ export function rangeAnswer(
   const limited = { ...size, budgetEvents: undefined };
   const verified = verifiedAt(
     withTimeouts(cluster, recommended),
+    recommended,
     goal,
     isSameSetting(recommended, current) ? size : limited,
   );
@@ -146,19 +147,25 @@ function leftOutOfSites({
 }
 
 /** Judges the goals by the crashes behind the shown figures, and a downtime goal by those of the slower leader. */
-function verifiedAt(cluster: ClusterDescription, goal: AdviceGoal, size: SampleSize): Verification {
-  const of = (leader: ClusterDescription): Verification => {
-    const { summary, downtimesMs = [] } = crashesIfAny(leader, size) ?? {};
-    const { trials: crashes = 0, capped = 0, splitVoteRate } = summary ?? {};
-    return verificationOf(goal, ascending(downtimesMs), {
-      crashes,
-      split: splitVoteRate?.successes ?? 0,
-      capped,
-    });
-  };
-  return goal.p99DowntimeMs === Infinity
-    ? of(cluster)
-    : withDowntimeOf(of(slowerLeader(cluster, size)), of(cluster));
+function verifiedAt(
+  cluster: ClusterDescription,
+  { outlook }: AdvicePoint,
+  goal: AdviceGoal,
+  size: SampleSize,
+): Verification {
+  const { summary, downtimesMs = [] } = crashesIfAny(cluster, size) ?? {};
+  const { trials: crashes = 0, capped = 0, splitVoteRate } = summary ?? {};
+  const shown = verificationOf(goal, ascending(downtimesMs), {
+    crashes,
+    split: splitVoteRate?.successes ?? 0,
+    capped,
+  });
+  if (outlook.forGoal === undefined) return shown;
+  const slower = slowerLeader(cluster, size).crashes;
+  const deciding = verificationOf(goal, ascending(slower.endedMs), slower);
+  // Under a stated load, the shown crashes may be the Raft core's, which can refute the model.
+  const isRefuted = shown.verdicts.p99DowntimeMs === 'fails' && deciding.verdicts.p99DowntimeMs !== 'fails';
+  return isRefuted ? shown : withDowntimeOf(deciding, shown);
 }
 
 /** Returns a remark if the current timeouts are unstable because of an input that nobody gave. */

@@ -1,16 +1,17 @@
-import type { GoalDowntime } from '../../../shared/predict/advice';
+import { ascending, quantileInterval } from '../../../shared/basics/quantile';
 import { busyAndIdle, type ClusterDescription } from '../../../shared/predict/description';
 import { sampleOf } from '../clusterModel';
+import { needsCore } from '../failovers/coreCrashes';
 import { BEYOND_CHANCE, explorerOf, ROUGH, stagesUpTo, type SampleSize } from '../failovers/sampleSize';
-import { crashesIfAny, goalDowntime } from '../shownFigures';
 import { CAUTION, RULED_OUT } from './widths';
 
-/**
- * This file decides whether a cluster's own timeouts meet a downtime goal, with a busy and with an idle leader. A search
- * explores on the failover model. On the full sample, the crashes decide that are also shown.
- */
+/** This file decides whether a cluster's own timeouts meet a downtime goal, with a busy and with an idle leader. */
 
-const isExploring = (size: SampleSize): boolean => size === explorerOf(size);
+/**
+ * The factor by which the Raft core's p99 may exceed the model's where they depart: under load with much loss or jitter,
+ * followers repair their logs, which the model leaves out.
+ */
+const LOG_REPAIR = 1.05;
 
 /** Whether the p99 downtime is not clearly above the limit. The worse it is, the fewer crashes that takes. */
 export function mayBeFast(cluster: ClusterDescription, limitMs: number, size: SampleSize): boolean {
@@ -25,23 +26,14 @@ export function mayBeFast(cluster: ClusterDescription, limitMs: number, size: Sa
 
 /** Whether the p99 downtime is within the limit, on the full sample with its whole confidence interval. */
 export function isFast(cluster: ClusterDescription, limitMs: number, size: SampleSize): boolean {
-  const atMostMs = (leader: ClusterDescription): number =>
-    isExploring(size)
-      ? sampleOf(leader).take(size).p99Ms(CAUTION)
-      : (crashesIfAny(leader, size)?.summary.downtimeIntervals.p99.high ?? Infinity);
+  const atMostMs = (leader: ClusterDescription): number => {
+    const crashes = sampleOf(leader).take(size);
+    const { high } = quantileInterval(ascending(crashes.endedMs), 0.99, crashes.capped);
+    const p99Ms = size === explorerOf(size) ? crashes.p99Ms(CAUTION) : (high ?? Infinity);
+    return needsCore(leader) ? LOG_REPAIR * p99Ms : p99Ms;
+  };
   return (
     mayBeFast(cluster, limitMs, explorerOf(size)) &&
     busyAndIdle(cluster).every((leader) => atMostMs(leader) <= limitMs)
   );
-}
-
-export function downtimeForGoal(cluster: ClusterDescription, size: SampleSize): GoalDowntime {
-  if (!isExploring(size)) return goalDowntime(cluster, size);
-  const { p99Ms, writesPerSecond } = busyAndIdle(cluster)
-    .map((leader) => ({
-      p99Ms: sampleOf(leader).take(size).p99Ms(),
-      writesPerSecond: leader.clientLoadPerSecond,
-    }))
-    .reduce((slower, one) => (one.p99Ms > slower.p99Ms ? one : slower));
-  return { p99Ms: p99Ms < Infinity ? p99Ms : null, writesPerSecond };
 }

@@ -6,7 +6,7 @@ import { MAX_LOSS, withTimeouts, type MinAndHeartbeat } from '../../../shared/pr
 import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';
 import { sampleOf } from '../clusterModel';
-import { BEYOND_CHANCE, stagesUpTo, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { BAD_DAY_SAMPLE, BEYOND_CHANCE, stagesUpTo, type SampleSize } from '../failovers/sampleSize';
 
 /** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
 
@@ -54,6 +54,6 @@ function failsOnBadDay(usual: ClusterDescription): boolean {
     const expected = FRAGILE_SPLITS * crashes;
     return Math.abs(split - expected) > BEYOND_CHANCE * Math.sqrt(expected);
   };
-  const found = sample.take(stagesUpTo(USUAL_SAMPLE).find(isClear) ?? USUAL_SAMPLE);
+  const found = sample.take(stagesUpTo(BAD_DAY_SAMPLE).find(isClear) ?? BAD_DAY_SAMPLE);
   return found.p99Ms() === Infinity || found.split > FRAGILE_SPLITS * found.crashes;
 }

@@ -8,12 +8,13 @@ import {
   withTimeouts,
   type AdvicePoint,
   type MinAndHeartbeat,
+  type Timeouts,
 } from '../../../shared/predict/advice';
-import type { ClusterDescription } from '../../../shared/predict/description';
+import { asSimulated, busyAndIdle, type ClusterDescription } from '../../../shared/predict/description';
 import { ACCEPTED_RISKS, type AcceptedRisk } from '../../../shared/predict/failureCase';
 import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
 import { explorerOf, ROUGH, type SampleSize } from '../failovers/sampleSize';
-import { downtimeForGoal, isFast, mayBeFast } from './downtimeGoal';
+import { isFast, mayBeFast } from './downtimeGoal';
 import { isFragile } from './fragility';
 import { firstStable, pointAt, usualChoice, widthForSplitLimit, type Choice } from './rangeSearch';
 import type { StabilityRule } from './stabilityRule';
@@ -42,12 +43,12 @@ const CONCESSIONS = ACCEPTED_RISKS.flatMap((acceptedRisk) =>
  * come nearest. Null if no range elects a leader after 99% of crashes.
  */
 export function choiceForGoal(rule: StabilityRule, size: SampleSize): Choice | null {
-  const meetsAll = ({ point }: Choice, test: typeof isFast, stage: SampleSize): boolean =>
-    test(withTimeouts(rule.cluster, point), rule.goal.p99DowntimeMs, stage);
+  const limitMs = rule.goal.p99DowntimeMs;
   const explored = usualChoice(rule, explorerOf(size));
   if (explored === null) return null;
-  const usual = (meetsAll(explored, mayBeFast, explorerOf(size)) && usualChoice(rule, size)) || explored;
-  const isUsualFast = meetsAll(usual, isFast, size);
+  const mayStay = mayBeFast(withTimeouts(rule.cluster, explored.point), limitMs, explorerOf(size));
+  const usual = (mayStay ? usualChoice(rule, size) : null) ?? explored;
+  const isUsualFast = isFast(withTimeouts(rule.cluster, usual.point), limitMs, size);
   const point = pointAt(rule, usual.point, isUsualFast ? size : explorerOf(size));
   if (isUsualFast && point.feasible) return { ...usual, point };
   const lower = roundBetween(rule.shortestMinMs, point.minMs).filter((minMs) => minMs < point.minMs);
@@ -77,29 +78,42 @@ function highestFast(
   return null;
 }
 
+/** `holds` alone forgives the elections that no setting prevents, but with those no setting meets all goals. */
+function isStable(rule: StabilityRule, timeouts: Timeouts, acceptedRisk: AcceptedRisk): boolean {
+  return rule.holds(timeouts, acceptedRisk) && rule.isCalm(timeouts);
+}
+
 /** Whether a minimum is unstable with every heartbeat, even in a range that is too wide for the downtime goal. */
 function isTooShort(rule: StabilityRule, minMs: number, acceptedRisk: AcceptedRisk): boolean {
   const widthMs = Math.min(MAX_TIMEOUT_MS - minMs, Math.max(minMs, 2 * rule.goal.p99DowntimeMs));
-  return !rule.timingsAt(minMs).some((timing) => rule.holds(withWidth(timing, widthMs), acceptedRisk));
+  return !rule.timingsAt(minMs).some((timing) => isStable(rule, withWidth(timing, widthMs), acceptedRisk));
 }
 
 /** Tries one minimum with its longest heartbeat interval that is stable. A shorter one makes no failover faster. */
 function fastAt(rule: StabilityRule, minMs: number, concession: Concession, size: SampleSize): Choice | null {
   const limitMs = rule.goal.p99DowntimeMs;
+  const [busy = rule.cluster] = busyAndIdle(rule.cluster);
+  const { clientLoadPerSecond } = asSimulated(busy);
   for (const timing of rule.timingsAt(minMs)) {
     const ranges = new Ranges(rule, timing, concession.acceptedRisk);
     const possible = ranges.widths.all.filter(
-      (ms) => ranges.widths.leastP99Ms(ms) <= limitMs && (splitFormula(ranges.at(ms)) ?? 0) <= MOST_SPLITS,
+      (ms) =>
+        ranges.widths.leastP99Ms(ms, clientLoadPerSecond) <= limitMs &&
+        (splitFormula(ranges.at(ms)) ?? 0) <= MOST_SPLITS,
     );
     const widestPossibleMs = possible.at(-1);
     if (widestPossibleMs === undefined) return null;
     if (!ranges.holds(widestPossibleMs)) continue;
     const upToMs = possible.findLast((ms) => mayBeFast(ranges.at(ms), limitMs, explorerOf(size)));
-    if (upToMs === undefined) return null;
+    // A narrower range splits even more votes.
+    if (upToMs === undefined || !ranges.splitsFewEnough(upToMs, size)) return null;
     if (!ranges.holds(upToMs)) continue;
     const hopeful = possible.filter((ms) => ms <= upToMs);
     const meetsAll = (ms: number): boolean =>
-      ranges.holds(ms) && isFast(ranges.at(ms), limitMs, size) && ranges.point(ms, size).feasible;
+      ranges.holds(ms) &&
+      ranges.splitsFewEnough(ms, size) &&
+      isFast(ranges.at(ms), limitMs, size) &&
+      ranges.point(ms, size).feasible;
     if (concession.isFragileAllowed) {
       const widthMs = hopeful.findLast(meetsAll);
       return widthMs === undefined ? null : ranges.choice(widthMs, widthMs, size);
@@ -135,9 +149,7 @@ function nearest(rule: StabilityRule, usual: Choice, minimums: readonly number[]
   const mayNarrow = !meets(goal, 'p99DowntimeMs', found.point.outlook) && goal.splitVotes === Infinity;
   const narrower = mayNarrow ? ranges.notFragile(ranges.widths.all.filter((ms) => ms <= widthMs)) : [];
   const choice = ranges.best(narrower, (ms) => ranges.holds(ms), size) ?? found;
-  const point = pointAt(rule, choice.point, size);
-  const forGoal = downtimeForGoal(withTimeouts(rule.cluster, point), size);
-  return { ...choice, point: { ...point, outlook: { ...point.outlook, forGoal } } };
+  return { ...choice, point: pointAt(rule, choice.point, size) };
 }
 
 /** The ranges of one minimum timeout and heartbeat interval, by their width. */
@@ -157,7 +169,12 @@ class Ranges {
   }
 
   holds(widthMs: number): boolean {
-    return this.rule.holds(withWidth(this.timing, widthMs), this.acceptedRisk);
+    return isStable(this.rule, withWidth(this.timing, widthMs), this.acceptedRisk);
+  }
+
+  splitsFewEnough(widthMs: number, size: SampleSize): boolean {
+    const { splitVotes } = this.rule.goal;
+    return splitVotes === Infinity || this.widths.splitsAtMost(widthMs, splitVotes, size);
   }
 
   point(widthMs: number, size: SampleSize): AdvicePoint {

@@ -13,8 +13,8 @@ import { ACCEPTED_RISKS, type AcceptedRisk } from '../../../shared/predict/failu
 import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
 import type { ClusterModel } from '../clusterModel';
 import { explorerOf, FEWEST_ELECTIONS, ROUGH, type SampleSize } from '../failovers/sampleSize';
+import { goalDowntime } from '../shownFigures';
 import { survivesPauseMs } from '../spurious/stallModel';
-import { downtimeForGoal } from './downtimeGoal';
 import { fragileWidthMs } from './fragility';
 import { MARGIN, type StabilityRule } from './stabilityRule';
 import { splitShare, Widths, withWidth } from './widths';
@@ -44,7 +44,7 @@ export function pointAt(rule: StabilityRule, timeouts: Timeouts, size: SampleSiz
   const idle = outlookAt(rule.model, timeouts, size);
   const mayBeFast = rule.goal.p99DowntimeMs < Infinity && meets(rule.goal, 'p99DowntimeMs', idle);
   const outlook = mayBeFast
-    ? { ...idle, forGoal: downtimeForGoal(withTimeouts(rule.cluster, timeouts), size) }
+    ? { ...idle, forGoal: goalDowntime(withTimeouts(rule.cluster, timeouts), size) }
     : idle;
   const feasible =
     timeouts.minMs >= rule.shortestMinMs &&

@@ -27,7 +27,7 @@ import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../..
 import { recommendationInWords, tradeOf, type JitteredChoice, type Instabilities } from './rangeWords';
 import { jitterCaveat } from '../rateCaveats';
 import { causesOfElections } from '../removedInputs';
-import { badDayOf, withShownFigures } from '../shownFigures';
+import { badDayOf, goalDowntime, withShownFigures } from '../shownFigures';
 import type { ClusterModel } from '../clusterModel';
 import { explorerOf, MEDIUM, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
 import { fixForNoRange, fixForStopgap } from './firstFix';
@@ -119,7 +119,14 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
     hardship === null
       ? point
       : { ...point, outlook: { ...point.outlook, spuriousInHardship: rule.perDayIn(hardship, point) } };
-  const current = withHardship(withShownFigures(chosen.current, cluster, size));
+  const withGoal = (point: AdvicePoint): AdvicePoint =>
+    goal.p99DowntimeMs === Infinity || point !== chosen.recommended || point.heartbeatMs > point.minMs
+      ? point
+      : {
+          ...point,
+          outlook: { ...point.outlook, forGoal: goalDowntime(withTimeouts(cluster, point), limited) },
+        };
+  const current = withHardship(withShownFigures(withGoal(chosen.current), cluster, size));
   if (choice === null) {
     return {
       current,
@@ -135,7 +142,7 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
     };
   }
   const keeps = chosen.recommended === chosen.current;
-  const recommended = keeps ? current : withHardship(shown(chosen.recommended));
+  const recommended = keeps ? current : withHardship(shown(withGoal(chosen.recommended)));
   const enough = withoutTraits(question, chosen.recommended);
   const found = {
     current,

@@ -3,6 +3,7 @@ import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { splitFormula } from '../../../shared/cluster/splitProbability';
 import { medianOf } from '../../../shared/delays/delayTail';
 import { typicalLink } from '../../../shared/delays/places';
+import { nextMessageMs } from '../../../shared/delays/retransmission';
 import { withTimeouts, type MinAndHeartbeat, type Timeouts } from '../../../shared/predict/advice';
 import {
   FLAT_FROM_SPLITS,
@@ -103,9 +104,13 @@ export class Widths {
   }
 
   /** Returns a lower bound on p99 downtime without simulating: no failover ends before the first follower times out. */
-  leastP99Ms(widthMs: number): number {
+  leastP99Ms(widthMs: number, clientLoadPerSecond = 0): number {
     const { minMs, heartbeatMs } = this.#timing;
-    return minMs - heartbeatMs + (1 - 0.01 ** (1 / (this.#model.cluster.nodes - 1))) * widthMs;
+    return (
+      minMs -
+      nextMessageMs({ heartbeatMs, clientLoadPerSecond }) +
+      (1 - 0.01 ** (1 / (this.#model.cluster.nodes - 1))) * widthMs
+    );
   }
 
   /** Whether at most `share` of crashes have a split vote. */

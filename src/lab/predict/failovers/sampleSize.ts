@@ -39,6 +39,12 @@ const MOST_BUDGETS = 5;
 /** The sample behind every shown figure, which also decides between a search's finalists. Its seed is fixed. */
 export const USUAL_SAMPLE: SampleSize = { elections: PREDICTED_ELECTIONS, seed: 1 };
 
+/** The sample of a bad day. Each of its crashes costs more than one of a usual day, and more of them split. */
+export const BAD_DAY_SAMPLE: SampleSize = {
+  ...USUAL_SAMPLE,
+  elections: Math.min(USUAL_SAMPLE.elections, 6000),
+};
+
 const partOfUsual = (share: number): SampleSize => ({
   ...USUAL_SAMPLE,
   elections: share * USUAL_SAMPLE.elections,
