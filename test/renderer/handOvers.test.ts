@@ -82,7 +82,7 @@ describe('Try it live', () => {
 
 describe('the Advisor that follows Live', () => {
   it.each([
-    [2, 'assumed', 'client load 2/s (assumed)'],
+    [2, 'assumed', 'client load 2/s, write rate 10/s (assumed)'],
     [50, 'entered', 'client load 50/s'],
   ])(
     'takes a load of %i per second as a write rate that is %s',

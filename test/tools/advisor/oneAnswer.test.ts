@@ -74,6 +74,15 @@ describe('a downtime goal', () => {
     expect(out).toMatch(/Recommended {2}600–950 ms[^]*800–950 ms meets the goal, but is fragile/);
   });
 
+  it('takes no range that only a lucky sample keeps from being fragile', async () => {
+    const out = await printed(
+      'predict --nodes 3 --latency 0.3 --pre-vote --election-timeout 800-1000 --heartbeat 75 --load 2 --goal-p99 700',
+    );
+    expect(out).toMatch(
+      /500–700 ms has 0\.[1-6]\d?% split votes[^]*500–700 ms is narrowed for the downtime goal, but is not fragile/,
+    );
+  });
+
   it('takes a fragile range only if nothing else meets it, and says so first', async () => {
     expect(await printed('predict --nodes 3 --goal-p99 200')).toMatch(
       /^\s*Only a fragile range meets your downtime goal/,

@@ -2,11 +2,18 @@ import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTime
 import { splitFormula } from '../../../shared/cluster/splitProbability';
 import { runningNodes } from '../../../shared/delays/places';
 import { majorityOf } from '../../../shared/basics/ids';
-import { MAX_LOSS, withTimeouts, type MinAndHeartbeat } from '../../../shared/predict/advice';
+import { MAX_LOSS, timeoutsOf, withTimeouts, type MinAndHeartbeat } from '../../../shared/predict/advice';
 import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';
 import { sampleOf } from '../clusterModel';
-import { BAD_DAY_SAMPLE, BEYOND_CHANCE, stagesUpTo, type SampleSize } from '../failovers/sampleSize';
+import type { Crashes } from '../failovers/crashes';
+import {
+  BAD_DAY_SAMPLE,
+  BEYOND_CHANCE,
+  stagesUpTo,
+  USUAL_SAMPLE,
+  type SampleSize,
+} from '../failovers/sampleSize';
 
 /** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
 
@@ -25,6 +32,22 @@ export function isFragile(cluster: ClusterDescription): boolean {
   const canElect = runningNodes(cluster, 0).length > majorityOf(cluster.nodes);
   const isModelled = canElect && cluster.heartbeatMs <= minMs && cluster.loss <= MAX_LOSS;
   return !isModelled || failsOnBadDay(cluster);
+}
+
+/**
+ * Whether a range that `isFragile` passes did so by more than luck. A search for a goal ends at the limit, and so would
+ * favour the ranges with a lucky sample. The bad day with the stated load counts too, because that is shown.
+ */
+export function isSurelyNotFragile(cluster: ClusterDescription): boolean {
+  const { minMs, maxMs } = timeoutsOf(cluster);
+  if (!isNarrow(minMs, maxMs - minMs)) return true;
+  const slower = onBadDay(cluster);
+  const idle = sampleOf(withoutLoad(slower));
+  const isWithin = (crashes: Crashes): boolean => crashes.split <= FRAGILE_SPLITS * crashes.crashes;
+  return (
+    isWithin(sampleOf(slower).take(BAD_DAY_SAMPLE)) &&
+    (idle.take(BAD_DAY_SAMPLE).splitVotes.high < FRAGILE_SPLITS || isWithin(idle.take(USUAL_SAMPLE)))
+  );
 }
 
 /** Returns the width below which ranges with this minimum and heartbeat are fragile, ms. It is at most the minimum. */

@@ -15,7 +15,7 @@ import { ACCEPTED_RISKS, type AcceptedRisk } from '../../../shared/predict/failu
 import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
 import { explorerOf, ROUGH, type SampleSize } from '../failovers/sampleSize';
 import { isFast, mayBeFast } from './downtimeGoal';
-import { isFragile } from './fragility';
+import { isFragile, isSurelyNotFragile } from './fragility';
 import { firstStable, pointAt, usualChoice, widthForSplitLimit, type Choice } from './rangeSearch';
 import type { StabilityRule } from './stabilityRule';
 import { Widths, withWidth } from './widths';
@@ -122,7 +122,8 @@ function fastAt(rule: StabilityRule, minMs: number, concession: Concession, size
     const ofWide = isNarrow(rule.current.minMs, rule.current.maxMs - rule.current.minMs)
       ? null
       : ranges.best(wide, meetsAll, size);
-    return ofWide ?? ranges.best(ranges.notFragile(hopeful), meetsAll, size);
+    const isChecked = (ms: number): boolean => size === explorerOf(size) || isSurelyNotFragile(ranges.at(ms));
+    return ofWide ?? ranges.best(ranges.notFragile(hopeful), (ms) => isChecked(ms) && meetsAll(ms), size);
   }
   return null;
 }
@@ -181,6 +182,7 @@ class Ranges {
     return pointAt(this.rule, withWidth(this.timing, widthMs), size);
   }
 
+  /** @param preferredMs the width without a limit on split votes */
   choice(widthMs: number, preferredMs: number, size: SampleSize): Choice {
     const preferred = this.point(preferredMs, explorerOf(size));
     return { point: this.point(widthMs, size), preferred, forSplitLimit: null };
@@ -205,6 +207,7 @@ class Ranges {
     const widthMs =
       widths.findLast((ms) => ms <= neededMs && isAcceptable(ms)) ??
       widths.find((ms) => ms > neededMs && isAcceptable(ms));
-    return widthMs === undefined ? null : this.choice(widthMs, preferredMs, size);
+    if (widthMs === undefined) return null;
+    return this.choice(widthMs, neededMs > preferredMs ? preferredMs : widthMs, size);
   }
 }

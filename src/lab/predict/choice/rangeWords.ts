@@ -325,10 +325,9 @@ function whyMinAndHeartbeat(finding: Finding): string[] {
     : [
         `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, ${cause})`,
       ];
-  const namesReply = deciding !== null && 'replyMs' in deciding;
   const subject = cured.some((one) => same(one, deciding)) ? 'the current timeouts' : 'a smaller change';
   const reasons = [
-    ...(current.minMs < shortestMinMs && !namesReply
+    ...(current.minMs < shortestMinMs && deciding === null
       ? [`a vote can take ${duration(shortestMinMs)} to return`]
       : []),
     ...(meets(goal, 'heartbeatsPerSecond', current.outlook)

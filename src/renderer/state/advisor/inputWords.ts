@@ -2,7 +2,12 @@ import { duration, percentTick, plural, threeDigits } from '../../../shared/basi
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
 import type { Distribution } from '../../../shared/delays/distribution';
 import { hasLatencyLink } from '../../../shared/delays/places';
-import { GOAL_NAMES, goalsInForce, type AdviceRequest } from '../../../shared/predict/advice';
+import {
+  ASSUMED_WRITES_PER_SECOND,
+  GOAL_NAMES,
+  goalsInForce,
+  type AdviceRequest,
+} from '../../../shared/predict/advice';
 import { goalInWords } from '../../../shared/predict/adviceFigures';
 import {
   betweenSitesSourceOf,
@@ -31,7 +36,7 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
   const from = (input: InputName, words: string): string => `${words} (${sourceOf(evidence, input)})`;
   const spread = (delay: Distribution, factor = 1): string =>
     `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
-  const isLoadAssumed = writesPerSecond === undefined && sourceOf(evidence, 'writeRate') === 'assumed';
+  const isRateAssumed = writesPerSecond === undefined && sourceOf(evidence, 'writeRate') === 'assumed';
   const sites = places ? ` in ${plural(new Set(places.sites).size, 'site')}` : '';
   const link = `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)} (${latencySourceOf(evidence)})`;
   return [
@@ -46,7 +51,9 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
     from('stallRate', `stalls ${threeDigits(stalls.perDay)} per day`),
     from('stalls', `stall length p99 ${duration(p99Of(stalls.duration))}`),
     ...(clientLoadPerSecond > 0
-      ? [`client load ${threeDigits(clientLoadPerSecond)}/s${isLoadAssumed ? ' (assumed)' : ''}`]
+      ? [
+          `client load ${threeDigits(clientLoadPerSecond)}/s${isRateAssumed ? `, write rate ${ASSUMED_WRITES_PER_SECOND}/s (assumed)` : ''}`,
+        ]
       : []),
     ...(system === undefined ? [switchesInWords(environment).join(', ')] : []),
   ];
