@@ -47,9 +47,11 @@ it.each(Object.entries(MANUAL_PAGES))(
 
 it('the table of defaults has the environment that the Advisor assumes', () => {
   const { roundTripMs, roundTripP99Ms, persistMs, persistP99Ms } = FIRST_ENVIRONMENT;
-  expect(read('docs/inputs.md').replaceAll(/ +/g, ' ')).toContain(
-    `the Advisor for a system | ${roundTripMs / 2} ms, p99 ${roundTripP99Ms / 2} ms | ${persistMs} ms, p99 ${Math.round(persistP99Ms)} ms |`,
+  const page = read('docs/inputs.md').replaceAll(/ +/g, ' ');
+  expect(page).toContain(
+    `| One-way latency | 0 | A LAN: ${roundTripMs / 2} ms, p99 ${roundTripP99Ms / 2} ms |`,
   );
+  expect(page).toContain(`| Disk write | 1 ms | ${persistMs} ms, p99 ${Math.round(persistP99Ms)} ms |`);
 });
 
 it('the README shows an animation that is within its size limit', () => {

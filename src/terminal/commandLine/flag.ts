@@ -29,6 +29,8 @@ export interface Flag<Value> {
   readonly group?: FlagGroup;
   /** The flag's default as shown in help. */
   readonly defaultInWords?: string;
+  /** Set for a switch whose default depends on other flags, so that help shows its `--no-…` form too. */
+  readonly showsBothForms?: true;
   /** The value used when the flag is not given. */
   readonly absent: Value;
   /** The allowed values, if they can be listed. A switch with choices also accepts a value after `=`. */

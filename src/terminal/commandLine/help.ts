@@ -76,10 +76,12 @@ export function flagSections({ flags }: Command, more: readonly Row[] = []): Sec
 }
 
 /** Formats a flag for help, such as `--nodes <n>`. A switch that is on by default is shown as `--no-…`. */
-function flagTerm(key: string, { placeholder, absent }: Flag<unknown>): string {
+function flagTerm(key: string, { placeholder, absent, showsBothForms }: Flag<unknown>): string {
   const name = typedName(key);
   if (placeholder !== null) return `${name} ${placeholder}`;
-  return absent === true ? name.replace('--', '--no-') : name;
+  const negated = name.replace('--', '--no-');
+  if (showsBothForms) return `${name}, ${negated}`;
+  return absent === true ? negated : name;
 }
 
 function flagMeaning({ about, defaultInWords }: Flag<unknown>): string {

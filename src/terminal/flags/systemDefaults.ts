@@ -32,7 +32,14 @@ export function withSystemDefaults<Of extends Flags>(
     if (instead === undefined) return [key, flag];
     const { about, defaultInWords } = flag;
     return defaultInWords === undefined
-      ? [key, { ...flag, about: `${about}. With ${name}, the default is ${instead}` }]
+      ? [
+          key,
+          {
+            ...flag,
+            ...(flag.placeholder === null && { showsBothForms: true }),
+            about: `${about}. With ${name}, the default is ${instead}`,
+          },
+        ]
       : [key, describeDefault(`${defaultInWords}; with ${name}, ${instead}`, flag)];
   });
   // The cast is safe: each flag keeps its key and its reader.

@@ -349,7 +349,7 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
         if (answer !== REFUSED || flag !== undefined || !needsFlag) answers[`${name}, ${engine}`] = answer;
       }
     }
-    const wrong = Object.entries(answers).filter(([name, answer]) => {
+    const wrong = Object.entries(answers).filter(([, answer]) => {
       if (answer === REFUSED) return true;
       if (effect === 'unpredicted') return answer.p50Ms === expected.p50Ms;
       return Object.keys(answer).some((key) => answer[key] !== expected[key]);

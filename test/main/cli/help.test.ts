@@ -78,7 +78,7 @@ it('the help of a command is one page, however it is asked for', async () => {
   expect(help).toMatch(
     /^Find an election timeout .*\n\nUsage:\n {2}\$ raft-lab advise \[flags\]\n\nSystem flags:\n/,
   );
-  expect(help).toMatch(/^ {2}--pre-vote +Before starting an election/m);
+  expect(help).toMatch(/^ {2}--pre-vote, --no-pre-vote +Before starting an election/m);
   for (const same of ['advise --help', 'advise -h', 'advise --nodes 5 --help']) {
     expect((await raftLab(same)).out).toBe(help);
   }
