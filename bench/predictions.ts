@@ -17,8 +17,8 @@ const QUESTIONS = [
   'predict --nodes 9 --latency 15 --jitter 3 --loss 1%',
   'predict --nodes 25 --latency 15',
   'predict --places us-east+london+singapore --nodes 5 --pre-vote --check-quorum',
-  'advise --loss 1% --persist lognormal:5:0.9 --write-rate 200',
-  'advise --nodes 5 --latency 2 --election-timeout 1000-2000 --goal-p99 600',
+  'advise --loss 1% --persist lognormal:5:0.9 --write-rate 200 --round-trip 1 --pre-vote --check-quorum',
+  'advise --nodes 5 --latency 2 --election-timeout 1000-2000 --goal-p99 600 --pre-vote --check-quorum',
 ];
 const HARDEST = 'predict --nodes 25 --latency 15 --loss 30% --transport tcp --blocking-writes';
 const MOST_SECONDS = 5;

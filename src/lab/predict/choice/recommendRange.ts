@@ -85,13 +85,14 @@ export function chooseRange(question: RangeQuestion, size = USUAL_SAMPLE): Chose
   const left = rule.instabilitiesOf(point);
   const cured = curedInstabilities(ofCurrent, left);
   const isFragileAt = (at: Timeouts): boolean => isFragile(withTimeouts(cluster, at));
+  const mayReplaceFragile = hasDowntimeGoal && point.feasible && left.length <= ofCurrent.length;
   const isAllowed =
     current.minMs >= rule.shortestMinMs &&
     !lacksHeadroom &&
     cured.length === 0 &&
     !rule.isSteadier(point, current) &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook)) &&
-    !(hasDowntimeGoal && point.feasible && isFragileAt(current) && !isFragileAt(point));
+    !(mayReplaceFragile && isFragileAt(current) && !isFragileAt(point));
   // Only a goal that is missed justifies a lower minimum.
   const isEnough = current.feasible && point.minMs < current.minMs;
   const keeps = isAllowed && (isEnough || !isClearlyBetter(point, current, model, size));
