@@ -4,7 +4,8 @@ import type { DesktopWindow } from './desktopWindow';
 
 const RELEASED = join(import.meta.dirname, '../fixtures/released/format-8');
 export const RUN_ID = '2027-01-01T02-50-21Z-capped';
-export const FILE_NAME = 'capped-5-nodes-150-300-ms-latency-15-ms-loss-40-time-cap-400-ms-simulated';
+export const FILE_NAME =
+  'capped-5-nodes-150-300-ms-disk-0-ms-latency-15-ms-loss-40-time-cap-400-ms-simulated';
 
 /** Fills a folder with the runs, sweeps and settings that 0.5.0 stored. */
 export async function copyReleasedTo(folder: string): Promise<void> {
