@@ -8,6 +8,8 @@ import { DesktopWindow } from './desktopWindow';
 it('a menu item works from another screen, or is disabled', async () => {
   const folder = AppFolder.forTest();
   const window = await DesktopWindow.forTest(folder);
+  // Playwright intercepts file choosers only some time after the first listener is added, and a menu does not wait.
+  window.page.on('filechooser', () => undefined);
   const enabled = (...ids) => expect.poll(() => Promise.all(ids.map((id) => window.isEnabledInMenu(id))));
   await enabled('crashLeader', 'heal', 'export', 'back').toEqual([true, false, false, false]);
 
