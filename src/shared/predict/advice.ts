@@ -289,7 +289,7 @@ export interface RangeAdvice {
   readonly badDay: BadDay | null;
   /** The failure case for which the minimum or the heartbeat is changed, if any. `--json` has released this name. */
   readonly hardship: FailureCase | null;
-  /** What to do before changing the timeouts. Null unless the recommended ones are a stopgap, or there are none. */
+  /** The inputs to fix before the timeouts. Null unless the recommended range is a stopgap, or no range works. */
   readonly firstFix: FirstFix | null;
   /** The timeouts that suffice without the unstated traits. Null unless they change the recommendation. */
   readonly withoutTraits: WithoutTraits | null;

@@ -27,13 +27,13 @@ const MOST_SPLITS = 0.5;
 /** The search for the nearest miss ends after this many minimums in a row that come no nearer. */
 const LAST_STEPS = 2;
 
-/** What a range may give up for the goal. */
+/** The weaknesses that a range may have in order to meet a downtime goal. */
 interface Concession {
   readonly acceptedRisk: AcceptedRisk;
   readonly isFragileAllowed: boolean;
 }
 
-/** The least first. A fragile range fails over slowly on a bad day, but an unstable one loses a healthy leader. */
+/** The concessions, mildest first. A fragile range is slow on a bad day, but an unstable one loses a healthy leader. */
 const CONCESSIONS = ACCEPTED_RISKS.flatMap((acceptedRisk) =>
   [false, true].map((isFragileAllowed): Concession => ({ acceptedRisk, isFragileAllowed })),
 );
@@ -193,7 +193,7 @@ class Ranges {
     return widths.slice(widths.findLastIndex((ms) => isFragile(this.at(ms))) + 1);
   }
 
-  /** Of some ascending widths, returns the acceptable one that is nearest to the choice without a downtime goal. */
+  /** Returns the acceptable range whose width is nearest to the choice without a goal. `widths` must be ascending. */
   best(
     widths: readonly number[],
     isAcceptable: (widthMs: number) => boolean,
