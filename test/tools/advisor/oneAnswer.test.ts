@@ -48,6 +48,11 @@ describe('predict and advise', () => {
   });
 });
 
+it('advise --json says that the advice for other systems leaves out a node that is down', async () => {
+  useSmallSamples();
+  expect((await raftLab('advise --nodes 5 --down 1 --json')).err).toContain('"systems" does not take --down');
+});
+
 it('a load below the assumed write rate changes no spurious elections, and a higher one adds some', async () => {
   const perDay = async (load: number) =>
     (await jsonOf(`predict --nodes 3 --check-quorum --persist lognormal:12:0.8 --trials 0 --load ${load}`))

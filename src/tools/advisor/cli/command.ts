@@ -1,5 +1,5 @@
 import { LabError } from '../../../shared/basics/errors';
-import { percentTick, plural } from '../../../shared/basics/format';
+import { inSeries, percentTick, plural } from '../../../shared/basics/format';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
 import { DEFAULT_SETTINGS } from '../../../shared/cluster/settings';
 import { worstOf } from '../../../shared/delays/linkFiles';
@@ -39,7 +39,14 @@ import { configurationIn } from './configurationFlag';
 import { jittered, noteUnusedP99, ROUND_TRIP_FLAGS } from './linkFlags';
 import { adviceAsText, systemAdviceAsText } from './printedAdvice';
 import { predictionAsJson } from './printedPrediction';
-import { ASSUMED_FOR_SYSTEMS, GOAL_FLAGS, goalsOf, QUESTION_FLAGS, type Texts } from './questionFlags';
+import {
+  ASSUMED_FOR_SYSTEMS,
+  GOAL_FLAGS,
+  goalsOf,
+  QUESTION_FLAGS,
+  SIMULATED_FLAGS,
+  type Texts,
+} from './questionFlags';
 import { inputsOf } from './statedCluster';
 
 const EXIT_INFEASIBLE = 1;
@@ -118,6 +125,11 @@ function printRange(flags: Values<typeof FLAGS>, texts: Texts): boolean {
   else {
     const { writesPerSecond, assumed } = answer.asked.cluster;
     const withLoad = assumed.writesPerSecond ? flags : { ...flags, writeRate: String(writesPerSecond) };
+    const leftOut = [...texts.keys()].filter((key) => key in SIMULATED_FLAGS && !FOR_SYSTEMS.includes(key));
+    if (leftOut.length > 0)
+      note(
+        `The advice under "systems" does not take ${inSeries(leftOut.map(typedName), 'or')} into account.`,
+      );
     const withProgress = predictionProgress();
     const systems = systemIdSchema.options.map((system) =>
       withProgress(() => systemAdvice(requestOf(withLoad, system))),
