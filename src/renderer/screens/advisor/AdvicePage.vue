@@ -7,7 +7,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 import AdviceActions from './AdviceActions.vue';
-import TradeOffChart from './TradeOffChart.vue';
+import TradeOffChart from '../../widgets/curve/TradeOffChart.vue';
 
 /** The frame of an advice: its verdict with the main action, the trade-off, the slot's cards and the folded notes. */
 const props = defineProps<{

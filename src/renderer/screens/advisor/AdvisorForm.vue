@@ -6,7 +6,7 @@ import ResetButton from '../../widgets/ui/ResetButton.vue';
 import CurrentFields from './CurrentFields.vue';
 import EnvironmentFields from './EnvironmentFields.vue';
 import FormSection from './FormSection.vue';
-import GoalFields from './GoalFields.vue';
+import GoalFields from '../../widgets/ui/GoalFields.vue';
 import SystemFields from './SystemFields.vue';
 
 const advisor = useAdvisorStore();

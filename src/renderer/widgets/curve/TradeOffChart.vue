@@ -5,9 +5,9 @@ import type { Advice } from '../../../shared/predict/advice';
 import { adviceFigures, systemFigures } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../../shared/predict/tradeOff';
-import ChartCard from '../../widgets/charts/ChartCard.vue';
-import PlotKey from '../../widgets/charts/PlotKey.vue';
-import PlotPair from '../../widgets/charts/PlotPair.vue';
+import ChartCard from '../charts/ChartCard.vue';
+import PlotKey from '../charts/PlotKey.vue';
+import PlotPair from '../charts/PlotPair.vue';
 
 const props = defineProps<{ advice: Advice | SystemAdvice; tradeOff: TradeOff }>();
 

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import type { AdviceGoal, FailoverGoal } from '../../../shared/predict/advice';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
-import NumberField from '../../widgets/ui/NumberField.vue';
+import NumberField from './NumberField.vue';
 
 const goal = defineModel<AdviceGoal>({ required: true });
 const advisor = useAdvisorStore();
