@@ -15,6 +15,7 @@ import {
   timeoutsSchema,
 } from '../predict/advice';
 import { INPUT_NAMES, loggedPausesSchema } from '../predict/evidence';
+import { goalsSchema } from '../predict/goals';
 import { trialsCsvSchema } from '../results/export';
 import { targetSchema } from '../results/target';
 import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
@@ -138,6 +139,8 @@ export const windowPreferencesSchema = z
     measurement: measurementSchema,
     /** The target split-vote rate, or null for none. The file stores null by omitting the key. */
     target: targetSchema.nullable(),
+    /** Live's goals, other than `target`. */
+    goals: goalsSchema.omit({ splitVotes: true }),
     trialsCsv: trialsCsvSchema,
     /** Id of the run that the Live screen shows if several have the same settings. Null selects the newest. */
     selectedRun: z.string().nullable(),

@@ -1,7 +1,9 @@
 <script setup lang="ts">
+import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import { environmentLines, goalLines } from '../../state/advisor/inputWords';
 import FollowLive from '../../widgets/ui/FollowLive.vue';
+import NumberField from '../../widgets/ui/NumberField.vue';
 import ResetButton from '../../widgets/ui/ResetButton.vue';
 import CurrentFields from './CurrentFields.vue';
 import EnvironmentFields from './EnvironmentFields.vue';
@@ -27,7 +29,22 @@ const advisor = useAdvisorStore();
     />
     <CurrentFields v-if="advisor.system === 'own'" v-model="advisor.form" />
     <FormSection v-model:open="advisor.unfolded.goals" title="Goals" :values="goalLines(advisor.request)">
-      <GoalFields v-model="advisor.goal" />
+      <div class="field-grid">
+        <GoalFields v-model="advisor.goals" />
+        <NumberField
+          v-if="advisor.request.system !== undefined"
+          :model-value="advisor.pausesMs[advisor.request.system] ?? 0"
+          label="Stall to survive"
+          unit="ms"
+          optional="none"
+          :empty="advisor.pausesMs[advisor.request.system] == null"
+          :min="0"
+          :max="MAX_TIMEOUT_MS"
+          :step="100"
+          tip="A pause of the leader that must not cause an election, however rare it is. Diagnose fills in the longest one in your logs."
+          @enter="advisor.statePause(advisor.request.system, $event)"
+        />
+      </div>
     </FormSection>
     <FormSection
       v-model:open="advisor.unfolded.environment"

@@ -8,6 +8,7 @@ import {
   type FailoverGoal,
 } from '../../../shared/predict/advice';
 import type { LoggedPauses } from '../../../shared/predict/evidence';
+import { asRequested, goalsOf } from '../../../shared/predict/goals';
 import { networkRemarks, timingRemarks } from '../../../shared/predict/liveCluster';
 import { switchesOf, type SystemId } from '../../../shared/systems';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -142,14 +143,12 @@ export function useAdvisorInputs() {
     });
   }
 
-  /** Sets a failover goal, or removes it if `limit` is null. */
-  function stateGoal(name: FailoverGoal, limit: number | null): void {
-    // Live's target would otherwise return to the cleared field.
-    if (name === 'splitVotes' && limit === null && isOwn.value && measurement.target !== null)
-      followsLive.value = false;
-    if (limit !== null) goal.value = { ...goal.value, [name]: limit };
-    statedGoals.value = limit === null ? statedBut(name) : [...statedBut(name), name];
-  }
+  const goals = computed({
+    get: () => goalsOf(goalsWith(liveTarget.value)),
+    set: (stated) => {
+      ({ goal: goal.value, statedGoals: statedGoals.value = [] } = asRequested(stated));
+    },
+  });
 
   /** Sets the elections per day that the user counted, or removes them if `perDay` is null. */
   function observe(id: SystemId, perDay: number | null): void {
@@ -205,6 +204,6 @@ export function useAdvisorInputs() {
     liveRemarks: computed(() => (followsLive.value ? departures.value : [])),
     request,
     copyLive,
-    stateGoal,
+    goals,
   };
 }
