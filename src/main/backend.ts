@@ -39,6 +39,7 @@ import {
 } from '../lab/sweep/library';
 import { membersFor, systemSpawner } from '../lab/systems/systemSpawner';
 import { sweepsFolderFor } from '../lab/sweep/sweepFiles';
+import { planCell } from '../lab/sweep/plan';
 import { SweepLog } from '../lab/sweep/sweepLog';
 import { splitVoteTrials, tracedTrials, traceTrial } from '../lab/replay/trialTrace';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
@@ -238,6 +239,7 @@ export function labBackend({
         predicted('whatHelps', clusterQuestion(describeCluster(settings), target)),
       prefer: ({ settings, nodes }) => predicted('settingsPreferring', settings, nodes),
       stability: (cluster) => calculate('stabilityOf', [describeCluster(cluster)]),
+      simulateCell: (sweep) => predicted('summariseTrials', planCell(sweep, 0).experiment),
       forecast: ({ settings, system, faults }) =>
         predicted('forecastFor', describeCluster({ ...settings, ...faults, system })),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>

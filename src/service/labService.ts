@@ -83,6 +83,7 @@ export type LabFeatures = Pick<
   | 'whatHelps'
   | 'prefer'
   | 'stability'
+  | 'simulateCell'
   | 'forecast'
   | 'rateCaveats'
   | 'predictCurve'

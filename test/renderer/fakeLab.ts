@@ -62,6 +62,8 @@ import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
 import { settingsPreferring } from '../../src/lab/predict/choice/preferLeaders';
 import { stabilityOf } from '../../src/lab/predict/choice/stability';
+import { summariseTrials } from '../../src/lab/predict/summariseTrials';
+import { planCell } from '../../src/lab/sweep/plan';
 import { FakeComparison } from './fakeComparison';
 import { FakeCluster } from './fakeCluster';
 import { FakeDiagnosis } from './fakeDiagnosis';
@@ -448,6 +450,9 @@ export class FakeLab implements LabApi {
       forecasts.set(key, forecastOf(experimentOf({ settings, system, own }), { elections: 500, seed: 1 }));
     return Promise.resolve(forecasts.get(key));
   };
+
+  readonly simulateCell: LabApi['simulateCell'] = (sweep) =>
+    Promise.try(() => summariseTrials(planCell(sweep, 0).experiment));
 
   /** Few tests have nine nodes, and the others are spared these simulations. */
   readonly rateCaveats: LabApi['rateCaveats'] = ({ settings, system, faults: own = NO_FAULTS }) =>

@@ -9,6 +9,7 @@ import type { LabFrame } from '../../src/shared/contract/contract';
 import type { MeasurementProgress } from '../../src/shared/contract/measurement';
 import type { Connection } from '../../src/service/windows/rpc';
 import { summarise } from '../../src/lab/trial/summary';
+import { sweepSchema } from '../../src/shared/sweep/sweep';
 import { DEFAULT_SETTINGS, FIRST_SETTINGS } from '../../src/shared/cluster/settings';
 import { FakeBackend, type FakeCluster } from './fakeCluster';
 import { FakeSweepStorage, sweepOf } from './fakeSweepStorage';
@@ -576,6 +577,8 @@ it('no window can have elections simulated during a measurement', async () => {
   await expect(lab.api.recommend(question)).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.whatHelps(question)).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.forecast({ settings: DEFAULT_SETTINGS })).rejects.toMatchObject({ code: 'busy' });
+  const sweep = sweepSchema.parse({ base: {}, axes: [{ parameter: 'nodes', values: '3' }] });
+  await expect(lab.api.simulateCell(sweep)).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.rateCaveats({ settings: DEFAULT_SETTINGS })).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.prefer({ settings: DEFAULT_SETTINGS, nodes: [1] })).rejects.toMatchObject({
     code: 'busy',

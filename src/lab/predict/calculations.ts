@@ -6,6 +6,7 @@ import { recommendRange } from './choice/recommendRange';
 import { stabilityOf } from './choice/stability';
 import { computePrediction } from './computePrediction';
 import { cellPrediction, forecastFor, risksFor, runCaveatsIn } from './forecast';
+import { summariseTrials } from './summariseTrials';
 
 /** What a worker thread calculates for the lab. */
 const CALCULATIONS = {
@@ -19,6 +20,7 @@ const CALCULATIONS = {
   predictCurve,
   stabilityOf,
   cellPrediction,
+  summariseTrials,
 };
 
 export type Calculation = keyof typeof CALCULATIONS;

@@ -23,19 +23,21 @@ export interface PlannedCell {
  * @throws LabError `bad-argument` or `unsupported`, naming the first cell that cannot be run
  */
 export function planCells(sweep: Sweep): PlannedCell[] {
-  return Array.from({ length: gridSize(sweep.axes) }, (_, cell) => {
-    const resolved = cellOf(sweep, cell);
-    if ('illegal' in resolved) throw new LabError('bad-argument', `${resolved.illegal}.`);
-    const experiment = { ...resolved.experiment, seed: cellSeed(sweep, cell) };
-    try {
-      requireQuorum(experiment);
-    } catch (error) {
-      if (!(error instanceof LabError)) throw error;
-      const where = cellInWords(sweep.axes, cell);
-      throw new LabError(error.code, `The cell with ${where} is invalid: ${error.message}`, { cause: error });
-    }
-    return { cell, values: valuesOf(sweep.axes, cell), experiment };
-  });
+  return Array.from({ length: gridSize(sweep.axes) }, (_, cell) => planCell(sweep, cell));
+}
+
+export function planCell(sweep: Sweep, cell: number): PlannedCell {
+  const resolved = cellOf(sweep, cell);
+  if ('illegal' in resolved) throw new LabError('bad-argument', `${resolved.illegal}.`);
+  const experiment = { ...resolved.experiment, seed: cellSeed(sweep, cell) };
+  try {
+    requireQuorum(experiment);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    const where = cellInWords(sweep.axes, cell);
+    throw new LabError(error.code, `The cell with ${where} is invalid: ${error.message}`, { cause: error });
+  }
+  return { cell, values: valuesOf(sweep.axes, cell), experiment };
 }
 
 /**

@@ -8,7 +8,14 @@ import type { LiveCluster } from './liveCluster';
 
 export type LivePredictions = Pick<
   LabApi,
-  'predict' | 'recommend' | 'whatHelps' | 'prefer' | 'forecast' | 'rateCaveats' | 'predictCurve'
+  | 'predict'
+  | 'recommend'
+  | 'whatHelps'
+  | 'prefer'
+  | 'simulateCell'
+  | 'forecast'
+  | 'rateCaveats'
+  | 'predictCurve'
 >;
 
 /** The window only draws the simulated downtimes, for which this many quantiles suffice. */
@@ -58,6 +65,7 @@ export function livePredictions(
     recommend: (request) => unlessMeasuring(() => backend.features.recommend(request)),
     whatHelps: (request) => unlessMeasuring(() => backend.features.whatHelps(request)),
     prefer: (request) => unlessMeasuring(() => backend.features.prefer(request)),
+    simulateCell: (sweep) => unlessMeasuring(() => backend.features.simulateCell(sweep)),
     forecast: (request) => unlessMeasuring(() => backend.features.forecast(request)),
     rateCaveats: (request) => unlessMeasuring(() => backend.features.rateCaveats(request)),
     predictCurve: (request) => unlessMeasuring(() => backend.features.predictCurve(request)),

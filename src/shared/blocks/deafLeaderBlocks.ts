@@ -17,7 +17,7 @@ export function deafLeaderBlocks(
   if (checkQuorum) return [];
   const table = byAudience({
     terminal: 'To see it, run:',
-    window: `${DEAF} To see that for the cluster on Live, open “Which failures does my design survive?” in Experiments.`,
+    window: `${DEAF} To see that, open the view “Failures” on Live.`,
   });
   return blocksOf(text(`Without CheckQuorum, ${COST} for good. ${table}`), command !== null && code(command));
 }

@@ -47,6 +47,7 @@ import {
   type RunData,
   type RunInfo,
 } from '../results/runs/run';
+import type { RunSummary } from '../results/runStatistics';
 import type { TrialTrace } from '../results/trace';
 import { scenarioChoiceSchema, stepCountSchema, type ScenarioList } from '../scenario/scenarioInfo';
 import {
@@ -219,6 +220,8 @@ export const CALLS = {
   prefer: call(preferRequestSchema).answers<ClusterSettings>(),
   /** Calculates the stability of a cluster's leader. It is brief enough to be called during a measurement. */
   stability: call(wantedClusterSchema).answers<Stability>(),
+  /** Simulates the first cell of a sweep, and stores nothing. */
+  simulateCell: call(sweepSchema).answers<RunSummary>(),
   /** Predicts one row of the table of ranges. */
   forecast: call(forecastRequestSchema).answers<Forecast>(),
   /** Predicts the split-vote rate with jitter, where that differs notably. */

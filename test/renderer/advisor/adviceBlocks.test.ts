@@ -22,9 +22,9 @@ it.each([
   [{ checkQuorum: false }, true],
   [{ checkQuorum: true, leasesOnly: true }, true],
   [{ checkQuorum: true }, false],
-])('with %j, the window names the question on failures, and no command: %s', (switches, isWarned) => {
+])('with %j, the window names the view of failures, and no command: %s', (switches, isWarned) => {
   const environment = { ...inputsOf(FIRST_ENVIRONMENT).environment, ...switches };
   const said = JSON.stringify(adviceTrade(fakeAdvice({ goal: DEFAULT_GOAL, environment, seed: 1 })));
-  expect(/blocks every write.*“Which failures does my design survive\?”/.test(said)).toBe(isWarned);
+  expect(/blocks every write.*“Failures” on Live/.test(said)).toBe(isWarned);
   expect(said).not.toContain('raft-lab');
 });

@@ -8,6 +8,7 @@ import { MAX_LOSS } from '../../../shared/predict/advice';
 import { asSimulated, type ClusterDescription } from '../../../shared/predict/description';
 import { TOO_COSTLY, type SimulatedCrashes } from '../../../shared/predict/prediction';
 import { hasCoreOnlySetting } from '../../../shared/predict/unpredicted';
+import type { TrialRecord } from '../../../shared/results/trialRecord';
 import { TrialChains } from '../../simulation/simulateTrials';
 import { SummaryBuilder } from '../../trial/summary';
 import { afterWork } from '../cancellation';
@@ -34,28 +35,40 @@ export function needsCore(cluster: ClusterDescription): boolean {
 }
 
 /**
- * Simulates leader crashes on the Raft core.
+ * Simulates an experiment's trials on the Raft core, where they can be cancelled. Each comes with the steps so far.
  *
- * @param givesUp whether to stop early if hardly any leader lasts until its crash, or each crash is very costly
+ * @param givesUp whether to stop early if hardly any leader lasts until its crash, or each trial is very costly
  * @throws LabError `bad-argument` if no leader lasts until its crash, or `unsupported` for the cost
  */
-export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = false): SimulatedCrashes {
+export function* watchedTrials(
+  experiment: Experiment,
+  givesUp: boolean,
+): Generator<{ trial: TrialRecord; steps: number }, void> {
   const chains = new TrialChains({ experiment });
-  const isDone = stopRule(size);
-  const builder = new SummaryBuilder();
-  const downtimesMs: number[] = [];
-  let [crashes, toldSteps] = [0, 0];
+  let [trials, toldSteps] = [0, 0];
   chains.limitWaste((wastedSteps) => {
     afterWork(slownessOf(null) * (chains.steps - toldSteps));
     toldSteps = chains.steps;
-    if (givesUp && isTooCostly(chains.steps, crashes)) throw new LabError('unsupported', TOO_COSTLY);
-    return givesUp && isFutile(wastedSteps, crashes);
+    if (givesUp && isTooCostly(chains.steps, trials)) throw new LabError('unsupported', TOO_COSTLY);
+    return givesUp && isFutile(wastedSteps, trials);
   });
   for (const { trial } of chains.trials(0, experiment.trials)) {
+    trials += 1;
+    yield { trial, steps: chains.steps };
+  }
+}
+
+/** Simulates leader crashes on the Raft core. It gives up and throws as `watchedTrials` does. */
+export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = false): SimulatedCrashes {
+  const isDone = stopRule(size);
+  const builder = new SummaryBuilder();
+  const downtimesMs: number[] = [];
+  let crashes = 0;
+  for (const { trial, steps } of watchedTrials(experiment, givesUp)) {
     builder.add(trial);
     crashes += 1;
     if (trial.downtimeMs !== null) downtimesMs.push(trial.downtimeMs);
-    if (isDone({ crashes, capped: crashes - downtimesMs.length, events: chains.steps })) break;
+    if (isDone({ crashes, capped: crashes - downtimesMs.length, events: steps })) break;
   }
   return { summary: builder.summary(null), downtimesMs: downtimesMs.sort((a, b) => a - b) };
 }

@@ -62,6 +62,24 @@ function simulated(cluster: Partial<CommonSettings>): Experiment {
   });
 }
 
+export const FAILURES_QUESTION: SweepPreset = {
+  id: 'failures',
+  question: 'Which failures does my design survive?',
+  about:
+    'A crash, a stalled disk and six partitions of the cluster on Live, with and without PreVote and CheckQuorum.',
+  metric: 'clientP50',
+  sweep: {
+    name: 'Which failures does my design survive?',
+    base: baseExperimentSchema.parse({ engine: 'simulation', kind: 'workload', failure: 'leader-crash' }),
+    axes: [
+      { parameter: 'failure', values: 'all' },
+      { parameter: 'preVote', values: 'off,on' },
+      { parameter: 'checkQuorum', values: 'off,on' },
+    ],
+    stop: { trials: FAILURE_TRIALS.simulation },
+  },
+};
+
 export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'width',
@@ -79,23 +97,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
       stop: { trials: 5000 },
     },
   },
-  {
-    id: 'failures',
-    question: 'Which failures does my design survive?',
-    about:
-      'A crash, a stalled disk and six partitions of the cluster on Live, with and without PreVote and CheckQuorum.',
-    metric: 'clientP50',
-    sweep: {
-      name: 'Which failures does my design survive?',
-      base: baseExperimentSchema.parse({ engine: 'simulation', kind: 'workload', failure: 'leader-crash' }),
-      axes: [
-        { parameter: 'failure', values: 'all' },
-        { parameter: 'preVote', values: 'off,on' },
-        { parameter: 'checkQuorum', values: 'off,on' },
-      ],
-      stop: { trials: FAILURE_TRIALS.simulation },
-    },
-  },
+  FAILURES_QUESTION,
   {
     id: 'network',
     question: 'Which timeouts for which network?',
