@@ -233,15 +233,17 @@ export function labBackend({
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
-      recommend: ({ settings, target }) =>
-        predicted('recommendRange', clusterQuestion(describeCluster(settings), target)),
-      whatHelps: ({ settings, target }) =>
-        predicted('whatHelps', clusterQuestion(describeCluster(settings), target)),
+      recommend: ({ settings, goals }) =>
+        predicted('recommendRange', clusterQuestion(describeCluster(settings), goals)),
+      whatHelps: ({ settings, goals }) =>
+        predicted('whatHelps', clusterQuestion(describeCluster(settings), goals)),
+      tradeOff: ({ settings, goals }) =>
+        predicted('rangeTradeOff', clusterQuestion(describeCluster(settings), goals)),
       prefer: ({ settings, nodes }) => predicted('settingsPreferring', settings, nodes),
-      stability: (cluster) => calculate('stabilityOf', [describeCluster(cluster)]),
       simulateCell: (sweep) => predicted('summariseTrials', planCell(sweep, 0).experiment),
-      forecast: ({ settings, system, faults }) =>
-        predicted('forecastFor', describeCluster({ ...settings, ...faults, system })),
+      stability: ({ cluster, goals }) => calculate('stabilityOf', [describeCluster(cluster), goals]),
+      forecast: ({ settings, system, faults, goals }) =>
+        predicted('forecastFor', describeCluster({ ...settings, ...faults, system }), goals),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
         predicted('runCaveatsIn', predictedExperimentOf({ settings, system, own })),
       predictCurve: (request) => predicted('predictCurve', request),

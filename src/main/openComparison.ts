@@ -48,7 +48,7 @@ export const attendantOn = (cluster: Cluster, signal: AbortSignal): Attendant =>
 /** Reads the earlier trials of the designs, and creates a run for each that is not measured yet. */
 export async function openComparison(
   ranges: readonly ComparedRange[],
-  { target, mayContinue }: ComparisonRule,
+  { goals, mayContinue }: ComparisonRule,
   { createRun, foldersOf, predictions }: ComparisonParts,
 ): Promise<OpenedComparison<Cluster>> {
   const contestants = await Promise.all(
@@ -68,7 +68,7 @@ export async function openComparison(
     Promise.all(
       contestants.map(async (range) => ({
         ...range,
-        risks: await calculate('risksFor', [range.described, range.experiment.kind], flag),
+        risks: await calculate('risksFor', [range.described, range.experiment.kind, goals], flag),
       })),
     );
   return {
@@ -82,7 +82,7 @@ export async function openComparison(
       const usualMs = timeLimitMs(first?.range.experiment.fast, experiments);
       const startedMs = monotonicMs();
       const contest =
-        predicted && new RangeContest(predicted, target, () => monotonicMs() - startedMs >= usualMs);
+        predicted && new RangeContest(predicted, goals, () => monotonicMs() - startedMs >= usualMs);
       const sides = runs.map(({ recorder, traces, range }) => ({
         recorder,
         traces,

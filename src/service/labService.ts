@@ -81,6 +81,7 @@ export type LabFeatures = Pick<
   | 'agreement'
   | 'recommend'
   | 'whatHelps'
+  | 'tradeOff'
   | 'prefer'
   | 'stability'
   | 'simulateCell'

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { USUAL_GOALS } from '../../src/shared/predict/goals';
 import { isCancelled } from '../../src/lab/predict/cancellation';
 import { PendingPredictions } from '../../src/lab/predict/pendingPredictions';
 import { calculate } from '../../src/lab/predict/predict';
@@ -33,7 +34,7 @@ it.each([
   vi.spyOn(RangeContest.prototype, 'winner', 'get').mockReturnValue(range as never);
   vi.spyOn(RangeContest.prototype, 'isInDoubt', 'get').mockReturnValue(isInDoubt);
   const parts = { ...PARTS, predictions: new PendingPredictions() };
-  const { compare } = await openComparison([range, range], { target: null }, parts);
+  const { compare } = await openComparison([range, range], { goals: USUAL_GOALS }, parts);
   expect(await compare({ cluster: {}, signal: new AbortController().signal })).toEqual({
     summaries: [],
     better,
@@ -54,7 +55,7 @@ it.each([
   vi.mocked(calculate).mockImplementation(() => endless.then(() => ({ risk: null, isFragile: false })));
   const parts = { ...PARTS, predictions };
   const [stop, ended] = [new AbortController(), vi.fn()];
-  void openComparison([range, range], { target: null }, parts)
+  void openComparison([range, range], { goals: USUAL_GOALS }, parts)
     .then(({ compare }) => compare({ cluster: {}, signal: stop.signal }))
     .then(ended);
   await vi.advanceTimersByTimeAsync(0);

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { USUAL_GOALS } from '../../src/shared/predict/goals';
 import { LabService } from '../../src/service/labService';
 import { nextTraceEvery } from '../../src/service/cluster/liveCluster';
 import { serverIds } from '../../src/shared/basics/ids';
@@ -573,8 +574,9 @@ it('no window can have elections simulated during a measurement', async () => {
   await lab.api.measure(REQUEST);
   await lab.predict(request);
   expect(backend.simulatedElections).toBe(100);
-  const question = { settings: DEFAULT_SETTINGS, target: null };
+  const question = { settings: DEFAULT_SETTINGS, goals: USUAL_GOALS };
   await expect(lab.api.recommend(question)).rejects.toMatchObject({ code: 'busy' });
+  await expect(lab.api.tradeOff(question)).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.whatHelps(question)).rejects.toMatchObject({ code: 'busy' });
   await expect(lab.api.forecast({ settings: DEFAULT_SETTINGS })).rejects.toMatchObject({ code: 'busy' });
   const sweep = sweepSchema.parse({ base: {}, axes: [{ parameter: 'nodes', values: '3' }] });

@@ -12,6 +12,7 @@ import { verdictInWords, whyNoneIsLeft } from '../../shared/pools/rangeVerdictWo
 import type { Result } from '../../shared/pools/result';
 import { faultsKey, setupOf } from '../../shared/pools/setup';
 import type { Timeouts } from '../../shared/predict/advice';
+import type { Goals } from '../../shared/predict/goals';
 import {
   bestMeasured,
   chosenRange,
@@ -36,7 +37,11 @@ function conditionsOf(result: Result): string {
  * Names the best of the runs on the baseline's hardware, by the rule and in the words of the Live screen. Returns null
  * unless each run has another design and they differ in nothing else, or if the trials are too few.
  */
-export async function bestRun(results: readonly Result[], baseline: Result): Promise<BestRange | null> {
+export async function bestRun(
+  results: readonly Result[],
+  baseline: Result,
+  goals?: Goals,
+): Promise<BestRange | null> {
   const own = statementOf(baseline.experiment);
   const designs = results.map((result) => designBeside(result, own));
   const areDesigns =
@@ -49,8 +54,8 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
       const { experiment } = result;
       const judged = judgedRange(
         result,
-        await calculate('risksFor', [describeExperiment(experiment), experiment.kind]),
-        null,
+        await calculate('risksFor', [describeExperiment(experiment), experiment.kind, goals]),
+        goals,
       );
       return { ...judged, settings: designBeside(result, own), experiment };
     }),

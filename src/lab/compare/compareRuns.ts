@@ -1,3 +1,4 @@
+import type { JudgedComparison } from '../../shared/contract/calls';
 import { LabError } from '../../shared/basics/errors';
 import { ecdf } from '../../shared/basics/histogram';
 import { nameResults } from '../../shared/results/naming';
@@ -7,7 +8,6 @@ import {
   type ComparedQuantile,
   type ComparedRun,
   type Comparison,
-  type ComparisonRequest,
 } from '../../shared/results/runs/comparison';
 import { differingSettings } from '../../shared/results/runs/differingSettings';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
@@ -34,7 +34,7 @@ const STEPS = 400;
  *
  * @throws LabError `no-such-run`, `bad-file`
  */
-export async function compareRuns(runsFolder: string, request: ComparisonRequest): Promise<Comparison> {
+export async function compareRuns(runsFolder: string, request: JudgedComparison): Promise<Comparison> {
   const { baseline, trials, pooled = [] } = request;
   const infos = await Promise.all(request.runIds.map((runId) => runInfo(runsFolder, runId)));
   const labels = comparedLabels(infos);
@@ -75,6 +75,7 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
         ? await bestRun(
             loaded.map(({ result }) => result),
             base.result,
+            request.goals,
           )
         : null,
     differs: differences.some(({ differsIn }) => differsIn.length > 0),
@@ -92,7 +93,7 @@ async function load(
     ComparedRun,
     'runId' | 'runIds' | 'name' | 'label' | 'kind' | 'damage' | 'experiment' | 'unknownSettings'
   >,
-  wanted: ComparisonRequest['trials'],
+  wanted: JudgedComparison['trials'],
 ): Promise<SampledRun & { readonly summary: RunSummary }> {
   const { experiment } = run;
   const folders = run.runIds.map((runId) => runFolderOf(runsFolder, runId));

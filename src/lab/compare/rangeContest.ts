@@ -3,13 +3,13 @@ import type { Counts } from '../../shared/basics/estimates';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { areRivals } from '../../shared/pools/design';
-import { timeoutsOf } from '../../shared/predict/advice';
+import { judgedRange } from '../../shared/pools/rangeRows';
 import { doubtsOnTrials } from '../../shared/predict/doubtfulTrials';
+import type { Goals } from '../../shared/predict/goals';
 import {
   bestMeasured,
   exchangeIn,
   isWorthMedian,
-  measuredFigures,
   type JudgedRange,
   type Loser,
   type RangesVerdict,
@@ -53,13 +53,10 @@ export class RangeContest {
   #isForeseen = false;
   #lacksTrials = true;
 
-  /**
-   * @param target the highest acceptable split-vote rate, or null
-   * @param isLate whether the usual time limit has passed
-   */
+  /** @param isLate whether the usual time limit has passed */
   constructor(
     private readonly ranges: readonly Contestant[],
-    private readonly target: number | null,
+    private readonly goals: Goals,
     private readonly isLate: () => boolean = () => false,
   ) {
     this.#rivals = ranges.filter(({ settings }) => areRivals(settings, ranges[0]?.settings ?? settings));
@@ -120,12 +117,9 @@ export class RangeContest {
 
   #verdict(): RangesVerdict | null {
     return bestMeasured(
-      this.#rivals.map(({ experiment, risks, trials }, at) => ({
-        id: String(at),
-        timeouts: timeoutsOf(experiment.cluster),
-        ...risks,
-        ...measuredFigures(trials.summary(null), this.target),
-      })),
+      this.#rivals.map(({ experiment, risks, trials }, at) =>
+        judgedRange({ id: String(at), experiment, summary: trials.summary(null) }, risks, this.goals),
+      ),
     );
   }
 
@@ -177,10 +171,11 @@ export class RangeContest {
         return winnersAmong(lost.to).some((winner) =>
           hasLongerP99(downtimesOf(loser), downtimesOf(winner), tests),
         );
-      // Stability does not depend on the trials, and the verdict on a target is a sequential test itself.
+      // These rest on predictions, apart from a goal on split votes, which has a sequential test of its own.
       case 'unstable':
       case 'unproven':
-      case 'target':
+      case 'goal':
+      case 'pause':
       case 'fragile':
         return true;
     }
@@ -189,7 +184,7 @@ export class RangeContest {
 
 /** A design that is unstable with any traits loses whatever its trials show, and those can be very slow. */
 function fewestTrialsOf({ experiment, risks }: Contestant): number {
-  const isLost = risks.risk === 'unstable' && risks.traits === undefined;
+  const isLost = risks.risk === 'unstable' && risks.traits === undefined && risks.forGoal === undefined;
   return comparedTrials(experiment.fast === true && !isLost);
 }
 

@@ -2,6 +2,7 @@ import { cancellable, type CancelFlag } from './cancellation';
 import { whatHelps } from './choice/improvements';
 import { predictCurve } from './choice/predictCurve';
 import { settingsPreferring } from './choice/preferLeaders';
+import { rangeTradeOff } from './choice/rangeTradeOff';
 import { recommendRange } from './choice/recommendRange';
 import { stabilityOf } from './choice/stability';
 import { computePrediction } from './computePrediction';
@@ -18,6 +19,7 @@ const CALCULATIONS = {
   risksFor,
   runCaveatsIn,
   predictCurve,
+  rangeTradeOff,
   stabilityOf,
   cellPrediction,
   summariseTrials,

@@ -1,8 +1,9 @@
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS, type ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { FailoverFigures } from '../../shared/predict/advice';
-import { describeExperiment, type ClusterDescription } from '../../shared/predict/description';
+import { busyAndIdle, describeExperiment, type ClusterDescription } from '../../shared/predict/description';
 import type { Forecast } from '../../shared/predict/forecast';
+import { USUAL_GOALS, type Goals } from '../../shared/predict/goals';
 import type { Prediction } from '../../shared/predict/prediction';
 import type { RateCaveats, RunCaveats } from '../../shared/predict/rateCaveats';
 import type { Risks, Stability } from '../../shared/predict/stability';
@@ -13,7 +14,7 @@ import { expectedSpuriousPerDay } from './expectedSpurious';
 import { predictSystem } from './predictSystem';
 import { jitterCaveat, rateCaveatsOf, ticksTogether } from './rateCaveats';
 import { USUAL_SAMPLE, type SampleSize } from './failovers/sampleSize';
-import { badDayOf, shownFigures } from './shownFigures';
+import { badDayOf, goalDowntime, shownFigures } from './shownFigures';
 import { stabilityIn, stabilityOf } from './choice/stability';
 
 /** Simulated crashes that the rows of a table share, so that many of them still take only a few seconds. */
@@ -27,16 +28,19 @@ export function sampleForEachOf(rows: number, inAll: number = CRASHES.inAll): Sa
 const NO_FORECAST: Forecast = { usual: null, badDay: null };
 
 /** Predicts a cluster's leader crashes, on a usual day and on a bad one. */
-export function forecastFor(cluster: ClusterDescription, size = USUAL_SAMPLE): Forecast {
+export function forecastFor(cluster: ClusterDescription, goals = USUAL_GOALS, size = USUAL_SAMPLE): Forecast {
   if (!isModelled(cluster)) return NO_FORECAST;
   return {
     usual: usualFigures(cluster, size),
     badDay: cluster.system === undefined ? badDayOf(cluster, size) : null,
+    ...forGoalOf(cluster, goals, size),
   };
 }
 
 export function forecastOf(experiment: Experiment, size = USUAL_SAMPLE): Forecast {
-  return experiment.kind === 'leader-crash' ? forecastFor(describeExperiment(experiment), size) : NO_FORECAST;
+  return experiment.kind === 'leader-crash'
+    ? forecastFor(describeExperiment(experiment), USUAL_GOALS, size)
+    : NO_FORECAST;
 }
 
 function usualFigures(cluster: ClusterDescription, size: SampleSize): FailoverFigures | null {
@@ -45,20 +49,33 @@ function usualFigures(cluster: ClusterDescription, size: SampleSize): FailoverFi
     : figuresOf(predictSystem(cluster.system, { cluster, ...size }, null));
 }
 
-/** Returns a cluster's stability with its predicted p99, unless it is unstable whatever its traits are. */
+function forGoalOf(cluster: ClusterDescription, goals: Goals, size: SampleSize): Pick<Forecast, 'forGoal'> {
+  if (goals.p99DowntimeMs === null) return {};
+  if (cluster.system === undefined) return { forGoal: goalDowntime(cluster, size) };
+  const leaders = busyAndIdle(cluster).map((leader) => ({
+    p99Ms: usualFigures(leader, size)?.p99DowntimeMs ?? null,
+    writesPerSecond: leader.clientLoadPerSecond,
+  }));
+  return { forGoal: leaders.reduce((a, b) => ((a.p99Ms ?? Infinity) > (b.p99Ms ?? Infinity) ? a : b)) };
+}
+
+/** Returns a cluster's stability with its predicted p99, unless it is unstable and so loses whatever that is. */
 export function risksFor(
   cluster: ClusterDescription,
   kind: ExperimentKind,
+  goals = USUAL_GOALS,
   size = USUAL_SAMPLE,
 ): Stability & Risks {
-  const stability = stabilityOf(cluster);
-  if (stability.risk === 'unstable' && stability.traits === undefined) return stability;
-  const figures = isModelled(cluster, kind) ? usualFigures(cluster, size) : null;
-  return { ...stability, predictedP99Ms: figures?.p99DowntimeMs };
+  const stability = stabilityOf(cluster, goals);
+  const isLost =
+    stability.risk === 'unstable' && stability.traits === undefined && goals.p99DowntimeMs === null;
+  if (isLost || !isModelled(cluster, kind)) return stability;
+  const predictedP99Ms = usualFigures(cluster, size)?.p99DowntimeMs;
+  return { ...stability, predictedP99Ms, ...forGoalOf(cluster, goals, size) };
 }
 
 export function risksIn(experiment: Experiment, size = USUAL_SAMPLE): Stability & Risks {
-  return risksFor(describeExperiment(experiment), experiment.kind, size);
+  return risksFor(describeExperiment(experiment), experiment.kind, USUAL_GOALS, size);
 }
 
 /** The figures of a sweep cell that follow from its settings alone. */

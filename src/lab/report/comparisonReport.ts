@@ -1,3 +1,4 @@
+import type { JudgedComparison } from '../../shared/contract/calls';
 import { plural } from '../../shared/basics/format';
 import { code, figure, section, text } from '../../shared/blocks/blocks';
 import {
@@ -8,7 +9,7 @@ import {
   mainNumbers,
 } from '../../shared/blocks/comparisonBlocks';
 import { comparedFigure, splitRatesFigure } from '../../shared/figures/comparedFigure';
-import type { Comparison, ComparisonRequest } from '../../shared/results/runs/comparison';
+import type { Comparison } from '../../shared/results/runs/comparison';
 import { compareRuns } from '../compare/compareRuns';
 import { MIME_TYPES, textFile, type OutgoingFile } from '../runs/outgoingFile';
 import { runInfo } from '../runs/library';
@@ -20,7 +21,7 @@ import { dayInWords, reportPage } from './reportPage';
 
 export interface ComparisonReport {
   readonly comparison: Comparison;
-  readonly trials: ComparisonRequest['trials'];
+  readonly trials: JudgedComparison['trials'];
   /** Creation time of the report, in UTC as ISO 8601. */
   readonly madeAt: string;
   readonly version: string;
@@ -29,7 +30,7 @@ export interface ComparisonReport {
 /** @throws LabError `no-such-run`, `bad-file` */
 export async function readComparisonReport(
   runsFolder: string,
-  request: ComparisonRequest,
+  request: JudgedComparison,
   by: Pick<ComparisonReport, 'madeAt' | 'version'>,
 ): Promise<ComparisonReport> {
   return { comparison: await compareRuns(runsFolder, request), trials: request.trials, ...by };
@@ -38,7 +39,7 @@ export async function readComparisonReport(
 /** Exports the comparison report as an HTML file. It, or reading the file, throws LabError `no-such-run` or `bad-file`. */
 export async function exportComparison(
   runsFolder: string,
-  request: ComparisonRequest,
+  request: JudgedComparison,
   version: string,
 ): Promise<OutgoingFile> {
   const madeAt = new Date().toISOString();

@@ -156,9 +156,7 @@ function advisedOnLive(experiment: Experiment): Timeouts | null {
   const isOnLive =
     experiment.engine === 'processes' && !hasFaults(setup) && beyondSetup(experiment).length === 0;
   if (!isOnLive || system !== undefined || hasNodeTimeouts(settings) || settings.loss > MAX_LOSS) return null;
-  const { minMs, maxMs, heartbeatMs } = chooseRange(
-    clusterQuestion(describeCluster(settings), null),
-  ).recommended;
+  const { minMs, maxMs, heartbeatMs } = chooseRange(clusterQuestion(describeCluster(settings))).recommended;
   return { minMs, maxMs, heartbeatMs };
 }
 
@@ -167,7 +165,7 @@ function judgedOf(pool: Pool, results: readonly Stored[], size: SampleSize): Jud
   const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
   return inSweep === null || whyUnused('electionTimeout', [pool.experiment]) !== null
     ? null
-    : judgedRange(pool, inSweep ?? risksIn(pool.experiment, size), null);
+    : judgedRange(pool, inSweep ?? risksIn(pool.experiment, size));
 }
 
 /** Requires results to have distinct ids and the same task, whose trials involve an election. */

@@ -11,6 +11,7 @@ export type LivePredictions = Pick<
   | 'predict'
   | 'recommend'
   | 'whatHelps'
+  | 'tradeOff'
   | 'prefer'
   | 'simulateCell'
   | 'forecast'
@@ -64,6 +65,7 @@ export function livePredictions(
     },
     recommend: (request) => unlessMeasuring(() => backend.features.recommend(request)),
     whatHelps: (request) => unlessMeasuring(() => backend.features.whatHelps(request)),
+    tradeOff: (request) => unlessMeasuring(() => backend.features.tradeOff(request)),
     prefer: (request) => unlessMeasuring(() => backend.features.prefer(request)),
     simulateCell: (sweep) => unlessMeasuring(() => backend.features.simulateCell(sweep)),
     forecast: (request) => unlessMeasuring(() => backend.features.forecast(request)),

@@ -13,7 +13,7 @@ export type ComparedRange = RangeComparison['ranges'][number] & {
   readonly described: ClusterDescription;
 };
 
-export type ComparisonRule = Pick<RangeComparison, 'target' | 'mayContinue'>;
+export type ComparisonRule = Pick<RangeComparison, 'goals' | 'mayContinue'>;
 
 export interface CompareTask<C> {
   /** The live cluster, which rests during the comparison. */

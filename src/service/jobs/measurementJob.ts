@@ -63,7 +63,6 @@ export interface OpenedRun<C> {
 export interface MeasurementBackend<C> {
   /** Creates the run folder for an experiment. */
   openRun(experiment: Experiment): Promise<OpenedRun<C>>;
-  /** @param target the highest acceptable split-vote rate, or null */
   openComparison(ranges: readonly ComparedRange[], rule: ComparisonRule): Promise<OpenedComparison<C>>;
 }
 
@@ -145,7 +144,7 @@ export class MeasurementJob<C extends LiveCluster> {
     return { runId };
   }
 
-  private async compareRanges({ ranges, target, mayContinue, ...method }: RangeComparison): Promise<void> {
+  private async compareRanges({ ranges, goals, mayContinue, ...method }: RangeComparison): Promise<void> {
     this.jobs.requireIdle('compare ranges');
     this.controls.requireNoScenario('compare ranges');
     await this.jobs.start('measurement', async (opening) => {
@@ -156,7 +155,7 @@ export class MeasurementJob<C extends LiveCluster> {
         const described = describeCluster({ ...settings, system: snapshot.system });
         return { ...range, described, experiment: experimentOn({ ...snapshot, settings }, request) };
       });
-      const { runs, compare } = await this.backend.openComparison(withExperiments, { target, mayContinue });
+      const { runs, compare } = await this.backend.openComparison(withExperiments, { goals, mayContinue });
       return {
         needs: 'cluster',
         run: async (signal) => {

@@ -264,6 +264,19 @@ export function adviceEvidence({ recommended, request, verified, alternatives, l
   );
 }
 
+/** Builds all of an advice, for a page that has its headline elsewhere. */
+export function wholeAdvice(advice: Advice | SystemAdvice): Block[] {
+  const parts =
+    'verdict' in advice
+      ? [
+          verdictBlocks(advice).filter(({ kind }) => kind !== 'lead'),
+          judgedSettings(advice).map(({ block }) => block),
+          siteSections(advice.leaders),
+        ]
+      : [text(advice.warnings, 'warn'), adviceTrade(advice), adviceEvidence(advice)];
+  return blocksOf(parts, assumptionSection(advice));
+}
+
 export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>): Section | null {
   return section('Assumptions', text(assumptions, 'soft'));
 }

@@ -64,7 +64,7 @@ import { forecastRequestSchema, type Forecast } from '../predict/forecast';
 import type { WhatHelps } from '../predict/improvement';
 import type { RateCaveats } from '../predict/rateCaveats';
 import type { Stability } from '../predict/stability';
-import { targetSchema } from '../results/target';
+import { goalsSchema } from '../predict/goals';
 import { measurementRequestSchema } from './measurement';
 import {
   presetNameSchema,
@@ -118,8 +118,7 @@ const rangeComparisonSchema = z
     crash: measurementRequestSchema.shape.crash,
     fast: measurementRequestSchema.shape.fast,
     flush: measurementRequestSchema.shape.flush,
-    /** The highest acceptable split-vote rate, or null for no limit. */
-    target: targetSchema.nullable(),
+    goals: goalsSchema,
     /** Whether the comparison continues past its usual time limit while it lacks trials. Defaults to false. */
     mayContinue: z.boolean().optional(),
   })
@@ -128,6 +127,10 @@ const rangeComparisonSchema = z
     error: 'must include one that is not measured yet',
   });
 export type RangeComparison = Readonly<z.infer<typeof rangeComparisonSchema>>;
+
+/** A comparison of runs with the goals by which the best is named. They default to the usual ones. */
+const judgedComparisonSchema = comparisonRequestSchema.safeExtend({ goals: goalsSchema.optional() });
+export type JudgedComparison = z.infer<typeof judgedComparisonSchema>;
 
 const queueChoiceSchema = z.strictObject({
   address: z.string().max(500),
@@ -212,6 +215,8 @@ export const CALLS = {
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
   /** Tries changes other than the timeouts against that recommendation, and finds what splits the votes. */
   whatHelps: call(recommendRequestSchema).answers<WhatHelps>(),
+  /** Predicts the current and the recommended range at other minimums. */
+  tradeOff: call(recommendRequestSchema).answers<TradeOff>(),
   /** Returns the number of voters in a system's configuration, or null if it gives no reliable number. */
   configuredNodes: call(adviceRequestSchema.pick({ system: true, present: true }).required()).answers<
     number | null
@@ -219,7 +224,9 @@ export const CALLS = {
   /** Chooses ranges per node with which these nodes win elections. */
   prefer: call(preferRequestSchema).answers<ClusterSettings>(),
   /** Calculates the stability of a cluster's leader. It is brief enough to be called during a measurement. */
-  stability: call(wantedClusterSchema).answers<Stability>(),
+  stability: call(
+    z.strictObject({ cluster: wantedClusterSchema, goals: goalsSchema.optional() }),
+  ).answers<Stability>(),
   /** Simulates the first cell of a sweep, and stores nothing. */
   simulateCell: call(sweepSchema).answers<RunSummary>(),
   /** Predicts one row of the table of ranges. */
@@ -273,7 +280,7 @@ export const CALLS = {
   compareRuns: call(comparisonRequestSchema).answers<Comparison>(),
   exportRun: call(exportRequestSchema).answers<FileOffer>(),
   exportPool: call(z.strictObject({ parts: poolSchema, kind: poolExportKindSchema })).answers<FileOffer>(),
-  exportComparison: call(comparisonRequestSchema).answers<FileOffer>(),
+  exportComparison: call(judgedComparisonSchema).answers<FileOffer>(),
   /** Offers a file of this name, whose content this window then sends with `supplyExport`. */
   exportFromWindow: call(fileNameSchema).answers<FileOffer>(),
   supplyExport: call(z.strictObject({ path: offerPathSchema, content: windowContentSchema })),

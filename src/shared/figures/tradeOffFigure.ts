@@ -8,8 +8,9 @@ import {
   type AdvicePoint,
   type AdviceRequest,
   type GoalName,
+  type Timeouts,
 } from '../predict/advice';
-import { inUnit } from '../predict/adviceFigures';
+import { inUnit, leaderInWords } from '../predict/adviceFigures';
 import { failureCasesInWords } from '../predict/failureCase';
 import type { TradeOff, TradePoint } from '../predict/tradeOff';
 import { SYSTEMS } from '../systems';
@@ -20,6 +21,7 @@ import { describeAdvised } from '../predict/adviceEnvironment';
 import { simulationOf } from '../experiment/liveSettings';
 import { predictionBeside } from '../settings/columns';
 import { roundTop, ticksOf, type Axis } from './axis';
+import type { ColourName } from './look';
 import type { Chart, Layer, Plot, Source } from './plot';
 
 /** The span of the rate's axis, which grows to hold the goal and a higher marked rate. Lower rates are drawn on its floor. */
@@ -27,9 +29,14 @@ const RATES_PER_DAY = { lowest: 0.001, highest: 1000 } as const;
 /** Room around the rates, as a factor, so that a line along the lowest or highest one is not cut by the frame. */
 const RATE_MARGIN = 1.8;
 
+const PREDICTED = { kind: 'line', dash: [4, 3], width: 1.6 } as const;
+
+/** A trade-off with the colours of its marked settings, if those are not the usual ones. */
+type Coloured = TradeOff & { readonly colourOf?: ((timeouts: Timeouts) => ColourName) | undefined };
+
 /** Plots spurious elections and, beneath them, p99 downtime over the election timeout. */
 export function tradeOffFigure(
-  tradeOff: TradeOff,
+  tradeOff: Coloured,
   request: AdviceRequest,
 ): Chart<Plot & { readonly beneath: Plot }> {
   const goal = goalsInForce(request);
@@ -58,7 +65,7 @@ export function tradeOffFigure(
       rows: pointsOf(tradeOff).map((point) => {
         const { minMs, maxMs, heartbeatMs, outlook, feasible, timeoutMs, words } = point;
         const range = [minMs, Number((maxMs - minMs).toPrecision(12)), heartbeatMs];
-        const predicted = [outlook.p99DowntimeMs, outlook.splitVotes, outlook.spurious.perDay];
+        const predicted = [valueOf(outlook, 'p99DowntimeMs'), outlook.splitVotes, outlook.spurious.perDay];
         return [...range, ...predicted, feasible, missOf(goal, point), timeoutMs, words];
       }),
       tested: sources(),
@@ -76,7 +83,9 @@ function sourceOf(request: AdviceRequest, point: TradePoint): Source {
 /** Returns every setting of a trade-off once, by ascending timeout. A marked one precedes others with its timeout. */
 export function pointsOf(tradeOff: TradeOff): TradePoint[] {
   const marked = markedOf(tradeOff).map(({ point }) => point);
-  const others = tradeOff.line.filter(({ words }) => marked.every((point) => point.words !== words));
+  const others = [...tradeOff.line, ...(tradeOff.currentLine ?? [])].filter(({ words }) =>
+    marked.every((point) => point.words !== words),
+  );
   return [...marked, ...others].toSorted((a, b) => a.timeoutMs - b.timeoutMs);
 }
 
@@ -85,22 +94,22 @@ export function outlookInWords({ words, outlook }: TradePoint): string[] {
   return [
     words,
     `spurious elections: ${inUnit('spuriousPerDay', outlook.spurious.perDay)}`,
-    `p99 downtime: ${inUnit('p99DowntimeMs', outlook.p99DowntimeMs)}`,
+    `p99 downtime: ${inUnit('p99DowntimeMs', valueOf(outlook, 'p99DowntimeMs'))}${outlook.forGoal ? ` ${leaderInWords(outlook.forGoal)}` : ''}`,
   ];
 }
 
-function markedOf({ current, isCurrentAssumed, advised }: TradeOff) {
+function markedOf({ current, isCurrentAssumed, advised, colourOf }: Coloured) {
   const marked = [
     {
       name: isCurrentAssumed ? 'Default' : 'Current',
       point: current,
       shape: 'dot',
-      colour: 'accent',
+      colour: colourOf?.(current) ?? 'accent',
     } as const,
   ];
   if (advised === null) return marked;
   const name = advised.feasible ? 'Recommended' : 'Closest match';
-  const colour = advised.feasible ? 'good' : 'warm';
+  const colour = colourOf?.(advised) ?? (advised.feasible ? 'good' : 'warm');
   return [...marked, { name, point: advised, shape: 'diamond', colour } as const];
 }
 
@@ -125,14 +134,20 @@ function downtimePanel(tradeOff: TradeOff, request: AdviceRequest): Plot {
   const failure = request.system === undefined ? 'crash' : timedFailureOf(SYSTEMS[request.system]);
   // Very short timeouts lose many terms. Their downtime would flatten the rest of the line, so it may leave the plot.
   const scaleSetters = [...markedOf(tradeOff).map(({ point }) => point), ...tradeOff.line.slice(-1)];
-  const downtimesMs = scaleSetters.map(({ outlook }) => outlook.p99DowntimeMs ?? 0);
+  const downtimesMs = scaleSetters.map(({ outlook }) => valueOf(outlook, 'p99DowntimeMs') ?? 0);
   const max = roundTop(1.02 * Math.max(1, ...downtimesMs, limit < Infinity ? limit : 0), 8);
   const y = { label: `p99 downtime after a ${failure}, ms`, min: 0, max, tick: count, ticks: 8 };
-  return panelOf(tradeOff, request, y, limit, ({ outlook }) => outlook.p99DowntimeMs ?? Number.NaN);
+  return panelOf(
+    tradeOff,
+    request,
+    y,
+    limit,
+    ({ outlook }) => valueOf(outlook, 'p99DowntimeMs') ?? Number.NaN,
+  );
 }
 
 function panelOf(
-  tradeOff: TradeOff,
+  tradeOff: Coloured,
   request: AdviceRequest,
   y: Axis,
   limit: number,
@@ -162,12 +177,15 @@ function panelOf(
       { kind: 'band', name, points: shaded, colour: 'bad' },
       { kind: 'line', name: 'goal', points: goal, colour: 'bad', width: 1.2 },
       {
-        kind: 'line',
+        ...PREDICTED,
         name: tradeOff.addsPreVote ? 'predicted, with PreVote' : 'predicted',
         points: tradeOff.line.map(at),
         colour: 'soft',
-        dash: [4, 3],
-        width: 1.6,
+      },
+      {
+        ...PREDICTED,
+        points: tradeOff.currentLine?.map(at) ?? [],
+        colour: tradeOff.colourOf?.(tradeOff.current) ?? 'accent',
       },
       ...marks,
     ],
@@ -178,7 +196,7 @@ function panelOf(
 function tooShort({ line, unprovenBelowMs, unstable }: TradeOff, { pauseMs = 0 }: AdviceRequest) {
   const doubtful =
     unstable !== undefined && unstable.untilMs > unprovenBelowMs
-      ? { name: `unstable ${failureCasesInWords([unstable.hardship])}`, untilMs: unstable.untilMs }
+      ? { name: `unstable ${failureCasesInWords([unstable.hardship])}`.trim(), untilMs: unstable.untilMs }
       : { name: 'short and unproven', untilMs: unprovenBelowMs };
   const near = line.find(({ outlook }) => outlook.survivesPauseMs >= pauseMs) ?? line.at(-1);
   if (pauseMs === 0 || near === undefined) return doubtful;

@@ -6,6 +6,8 @@ import { timeoutsOf } from '../predict/advice';
 import { measuredFigures, type JudgedRange, type RangesVerdict } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
 import type { Forecast } from '../predict/forecast';
+import { USUAL_GOALS } from '../predict/goals';
+import { judgedByGoals } from '../predict/measuredGoals';
 import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { designKey, designOf } from './design';
@@ -48,6 +50,8 @@ export interface RangeRow {
   /** Trials of earlier runs that a running row gains when it ends. */
   readonly earlierTrials?: number | undefined;
   readonly standing?: Standing | undefined;
+  /** Whether the row meets all of the user's goals. Undefined if no verdict has judged it. */
+  readonly meetsGoals?: boolean | undefined;
   readonly stability?: Stability | undefined;
   /** Whether a verdict found the range unstable, for a row without `stability`. */
   readonly isUnstable?: boolean | undefined;
@@ -141,13 +145,12 @@ export function comparablePools(
   return own.length >= Math.min(2, common.length) ? own : common;
 }
 
-/** @param target the highest acceptable split-vote rate, or null */
 export function judgedRange(
-  { id, experiment, summary }: Result,
-  { risk, hardship, traits, remedy, isFragile, predictedP99Ms }: Risks,
-  target: number | null,
+  { id, experiment, summary }: Pick<Result, 'id' | 'experiment' | 'summary'>,
+  { risk, hardship, traits, remedy, isFragile, predictedP99Ms, forGoal }: Risks,
+  goals = USUAL_GOALS,
 ): JudgedRange {
-  return {
+  const range = {
     id,
     timeouts: timeoutsOf(experiment.cluster),
     risk,
@@ -156,8 +159,10 @@ export function judgedRange(
     remedy,
     isFragile,
     predictedP99Ms,
-    ...measuredFigures(summary, target),
+    forGoal,
+    ...measuredFigures(summary),
   };
+  return judgedByGoals(range, summary.splitVoteRate, experiment.cluster.nodes, goals);
 }
 
 export function standingIn(verdict: RangesVerdict | null, id: string): Standing | undefined {

@@ -1,10 +1,11 @@
-import { duration, inSeries, percent, plural, rangeInWords } from '../basics/format';
+import { duration, inSeries, percent, plural, rangeInWords, threeDigits } from '../basics/format';
 import { failureCasesInWords } from '../predict/failureCase';
-import { settingInWords } from '../predict/adviceFigures';
+import { leaderInWords, settingInWords } from '../predict/adviceFigures';
 import {
   exceedsBeyondChance,
   exchangeIn,
   isPredictedSlower,
+  meetsDowntimeGoal,
   type Exchange,
   type JudgedRange,
   type Loser,
@@ -67,10 +68,14 @@ export function whyNoneIsLeft(
 
 /** Words a verdict. A figure that seems to speak against it is named as a cost, or as within chance. */
 export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
+  const context = { ...subjects, nameOf: namesIn(verdict, subjects.differencesOf) };
+  const { headline, why } = standingInWords(verdict, context);
+  return { headline, why: sentences(onDowntimeGoal(context), why) };
+}
+
+function standingInWords(verdict: RangesVerdict, context: Context): VerdictWords {
   const { best, losers } = verdict;
-  const { chosen, currentId, recommendedId } = subjects;
-  const nameOf = namesIn(verdict, subjects.differencesOf);
-  const context = { ...subjects, nameOf };
+  const { chosen, currentId, recommendedId, nameOf } = context;
   const lostAt = (id: string | undefined) => losers.find(({ range }) => range.id === id);
   const lostCurrent = lostAt(currentId);
   // A loser with the fewest split votes looks like the winner, so its loss is always explained.
@@ -90,18 +95,18 @@ export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects
     };
   }
 
-  if (subjects.confirmedAgainst !== undefined)
+  if (context.confirmedAgainst !== undefined)
     return {
       headline: `${nameOf(chosen)} is confirmed`,
       why: sentences(
-        whyConfirmed(subjects.confirmedAgainst, context),
+        whyConfirmed(context.confirmedAgainst, context),
         lostCurrent && whyLost(lostCurrent, context),
       ),
     };
 
   const exchange = exchangeIn(verdict);
   const keeping = chosen.id === currentId ? 'keeping ' : '';
-  const noun = best.some((range) => subjects.differencesOf?.(range).length) ? 'design' : 'range';
+  const noun = best.some((range) => context.differencesOf?.(range).length) ? 'design' : 'range';
   const rivals = tied.length === 1 ? nameOf(other) : plural(tied.length, noun);
   const undecided = exchange === null ? `${nameOf(chosen)} ties with ${rivals}` : 'No clear best yet';
   return {
@@ -120,6 +125,7 @@ const sentences = (...all: readonly (string | false | undefined)[]): string => a
 function whyBest(lost: Loser, context: Context): string {
   const { chosen, nameOf } = context;
   const { range } = lost;
+  if (lost.loss === 'pause') return whyLost(lost, context);
   const gain = gainOver(lost, chosen);
   const cost = costOf(chosen, range);
   if (lost.loss === 'unstable' && range.hardship !== undefined)
@@ -198,13 +204,43 @@ function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Pick<Context, '
       return range.p99.value < Infinity
         ? `${name} has a longer p99 downtime${than}: ${duration(range.p99.value)} against ${duration(rival.p99.value)}.`
         : `${name} has a longer p99 downtime${than}.`;
-    case 'target':
-      return `${name} has not met the target.`;
+    case 'goal':
+      return `${name} ${missInWords(range, 'it')}.`;
+    case 'pause':
+      return `${name} survives only a briefer pause of the leader${than}.`;
     case 'fragile':
     case 'unproven':
     case 'unstable':
       return `${name} ${whyUnfit(loss, range)}.`;
   }
+}
+
+/** @param goal names the downtime goal, if an earlier sentence has */
+function missInWords(
+  { missed = [], p99, forGoal, downtimeGoalMs = Infinity }: JudgedRange,
+  goal = `your goal of ${threeDigits(downtimeGoalMs)} ms`,
+): string {
+  if (missed.includes('heartbeatsPerSecond')) return 'sends more heartbeats than your goal allows';
+  if (!missed.includes('p99DowntimeMs')) return 'has not met your goal for split votes';
+  const figure =
+    forGoal === undefined || p99.value > downtimeGoalMs
+      ? `a p99 of ${duration(p99.value)}`
+      : `a predicted p99 of ${duration(forGoal.p99Ms)} ${leaderInWords(forGoal)}`;
+  return `misses ${goal}, with ${figure}`;
+}
+
+/** Says how the chosen range stands against a downtime goal, and what it gives up for that; '' without one. */
+function onDowntimeGoal({ chosen, nameOf }: Context): string {
+  const { downtimeGoalMs, p99, risk, isFragile } = chosen;
+  if (downtimeGoalMs === undefined) return '';
+  if (!meetsDowntimeGoal(chosen))
+    return `${nameOf(chosen)} ${missInWords({ ...chosen, missed: ['p99DowntimeMs'] })}.`;
+  const fault = risk === 'unstable' ? risk : isFragile && 'fragile';
+  const measured =
+    p99.value > downtimeGoalMs
+      ? `as predicted: its p99 of ${duration(p99.value)} is within chance of that`
+      : `with a p99 of ${duration(p99.value)}`;
+  return `${nameOf(chosen)} meets your goal of ${threeDigits(downtimeGoalMs)} ms, ${measured}.${fault ? ` But it ${whyUnfit(fault, chosen)}.` : ''}`;
 }
 
 function whyAlike(tied: readonly JudgedRange[]): string {

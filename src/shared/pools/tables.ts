@@ -1,7 +1,9 @@
 import { VERSION_COLUMN, type CsvTable, type CsvValue } from '../basics/csv';
 import { nodeLetter } from '../basics/ids';
+import { same } from '../basics/same';
 import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
+import { USUAL_GOALS, type Goals } from '../predict/goals';
 import { winnersInCsv, winnersOf } from '../results/wins';
 import { SETTING_COLUMNS, settingFields, withSettingColumns, type Tested } from '../settings/columns';
 import { rowName, type RangeRow, type Standing } from './rangeRows';
@@ -15,7 +17,8 @@ const IS_BEST: Readonly<Record<Standing, boolean | null>> = { best: true, tied: 
 /** The place of the version, which `versionedCsv` fills in. Newer columns follow it, so that no released one moves. */
 const VERSION: Row = { [VERSION_COLUMN]: null };
 
-export function rangesTable(rows: readonly RangeRow[]): CsvTable {
+/** @param goals the goals behind the verdict, which get columns unless they are the usual ones */
+export function rangesTable(rows: readonly RangeRow[], goals = USUAL_GOALS): CsvTable {
   const hasRecommended = rows.some(({ isRecommended, measured }) => isRecommended && measured !== null);
   return tableOf(
     rows.flatMap((row) => {
@@ -57,10 +60,22 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         ...settingsNamed(measured, 'persist'),
         ...VERSION,
         unstable: row.stability ? row.stability.risk === 'unstable' : (row.isUnstable ?? null),
+        ...(!same(goals, USUAL_GOALS) && goalColumns(row, goals)),
       };
       return { fields, tested: measured };
     }),
   );
+}
+
+function goalColumns({ meetsGoals, forecast }: RangeRow, goals: Goals): Row {
+  return {
+    goal_downtime_p99_ms: goals.p99DowntimeMs,
+    goal_split_vote_rate: goals.splitVotes,
+    goal_spurious_per_day: goals.spuriousPerDay,
+    goal_heartbeats_per_second: goals.heartbeatsPerSecond,
+    predicted_goal_downtime_p99_ms: rounded(forecast?.forGoal?.p99Ms ?? null),
+    all_goals_met: meetsGoals ?? null,
+  };
 }
 
 function predictedRow({ forecast, stability }: RangeRow): Row {

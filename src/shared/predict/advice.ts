@@ -305,6 +305,8 @@ export interface RangeAdvice {
 export interface Recommendation extends RangeAdvice {
   /** The width below which ranges with the recommended minimum and heartbeat are fragile. At most that minimum. */
   readonly fragileWidthMs: number;
+  /** A downtime goal that the recommended range meets, if it misses the stated one. */
+  readonly reachableGoalMs?: number | undefined;
 }
 
 /** A single change to a cluster, other than its timeouts. */

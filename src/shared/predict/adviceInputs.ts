@@ -7,13 +7,7 @@ import { sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
 import { diskRemedy } from '../delays/measured';
 import { SYSTEM_WRITE } from '../experiment/chargedWrites';
-import {
-  ASSUMED_WRITES_PER_SECOND,
-  DEFAULT_GOAL,
-  MAX_LOSS,
-  type AdviceEnvironment,
-  type AdviceRequest,
-} from './advice';
+import { ASSUMED_WRITES_PER_SECOND, MAX_LOSS, type AdviceEnvironment, type AdviceRequest } from './advice';
 import type { ClusterDescription } from './description';
 import {
   MAX_ELECTIONS_PER_DAY,
@@ -22,6 +16,7 @@ import {
   type Source,
   type TimingInput,
 } from './evidence';
+import { asRequested, USUAL_GOALS } from './goals';
 
 export interface DelayInput extends LinkFile {
   readonly assumedPart?: Evidence['assumedPart'];
@@ -72,13 +67,8 @@ export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals
   readonly cluster: ClusterDescription;
 }
 
-/** @param target the highest acceptable split-vote rate; null for no limit */
-export function clusterQuestion(cluster: ClusterDescription, target: number | null): RangeQuestion {
-  return {
-    goal: { ...DEFAULT_GOAL, splitVotes: target ?? DEFAULT_GOAL.splitVotes },
-    statedGoals: target === null ? [] : ['splitVotes'],
-    cluster,
-  };
+export function clusterQuestion(cluster: ClusterDescription, goals = USUAL_GOALS): RangeQuestion {
+  return { ...asRequested(goals), cluster };
 }
 
 /** Resolves each advisor input and records its source: entered by the user, else read from a file, else assumed. */

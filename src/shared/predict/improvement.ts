@@ -105,10 +105,7 @@ export function atSettingInWords(setting: Timeouts, other: Timeouts): string {
  *
  * @param advised the recommended setting without the change
  */
-export function improvementSentence(
-  { change, recommended }: Improvement,
-  advised: Omit<AdvicePoint, 'feasible'>,
-): string {
+export function improvementSentence({ change, recommended }: Improvement, advised: AdvicePoint): string {
   const { action, price } = changeInWords(change);
   const [from, to] = [advised.outlook, recommended.outlook];
   const falls = (before: string, after: string): string =>
@@ -125,9 +122,12 @@ export function improvementSentence(
     splitsNotablyMore(to, from) && `${splitVotesInWords(to)} split votes`,
   ].filter((cost) => cost !== false);
   // On Live, an offer stays for a moment beside a newer recommendation, against which it may gain nothing.
-  const purpose = gains.length === 0 ? '' : ` to cut ${inSeries(gains)}`;
+  const purposes = [
+    ...(recommended.feasible && !advised.feasible ? [' to meet your goals'] : []),
+    ...(gains.length === 0 ? [] : [` to cut ${inSeries(gains)}`]),
+  ];
   const why = change.checkQuorum ? ` ${NEEDS_CHECK_QUORUM}` : '';
-  return `${action}${atSettingInWords(recommended, advised)}${purpose}, for ${inSeries(costs)}.${why}`;
+  return `${action}${atSettingInWords(recommended, advised)}${purposes.join(' and')}, for ${inSeries(costs)}.${why}`;
 }
 
 /** Returns improvements as `--json` has them. */

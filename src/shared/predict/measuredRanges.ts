@@ -1,10 +1,9 @@
-import type { Timeouts } from './advice';
+import type { GoalName, Timeouts } from './advice';
 import { TOLERANCE } from './agreement';
 import { withTraitsRuledOut, type Risks } from './stability';
 import type { WithoutTraits } from './unstatedTraits';
 import { preferredRange, SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
-import { verdictOn } from '../results/target';
 
 /**
  * This file holds the rule that names the best of several measured ranges (docs/live.md), for the Live screen, its
@@ -27,11 +26,12 @@ export interface JudgedRange extends Risks {
   readonly p50Ms: number;
   /** The p99 downtime, ms. Its `value` is Infinity if the trials are too few or too slow to give one. */
   readonly p99: Bounded;
-  /** Whether there is a split-vote target that the range is not known to meet. */
-  readonly lacksTarget: boolean;
+  /** The stated goals that the range misses. One on split votes counts until the trials show that it is met. */
+  readonly missed?: readonly GoalName[];
+  readonly downtimeGoalMs?: number | undefined;
 }
 
-export type Loss = NonNullable<Risks['risk']> | 'target' | 'p99' | 'splits' | 'fragile';
+export type Loss = NonNullable<Risks['risk']> | 'goal' | 'pause' | 'p99' | 'splits' | 'fragile';
 
 export interface Loser<Range extends JudgedRange = JudgedRange> {
   readonly range: Range;
@@ -67,11 +67,12 @@ const OF_UPPER_BOUND = 0.4;
 /** A range that ends at twice its minimum has less than this multiple of the p99 of any narrower one. */
 const BEYOND_FRAGILE = 2;
 
-/** @param target the highest acceptable split-vote rate, or null */
-export function measuredFigures(
-  { capped, splitVoteRate, downtimeMs, downtimeIntervals }: RangeFigures,
-  target: number | null,
-): Pick<JudgedRange, 'splits' | 'p50Ms' | 'p99' | 'lacksTarget'> {
+export function measuredFigures({
+  capped,
+  splitVoteRate,
+  downtimeMs,
+  downtimeIntervals,
+}: RangeFigures): Pick<JudgedRange, 'splits' | 'p50Ms' | 'p99'> {
   const bounds = downtimeIntervals.p99;
   const isBeyondCap = capped > 0 && bounds.low === null;
   return {
@@ -83,7 +84,6 @@ export function measuredFigures(
       low: isBeyondCap ? Infinity : (bounds.low ?? 0),
       high: bounds.high ?? BEYOND_LONGEST * (downtimeMs.max ?? Infinity),
     },
-    lacksTarget: target !== null && verdictOn(splitVoteRate, target) !== 'met',
   };
 }
 
@@ -144,18 +144,38 @@ export function isWorthMedian(range: JudgedRange, rival: JudgedRange): boolean {
 const allowedMedianMs = ({ p50Ms }: JudgedRange, ratio: number): number =>
   p50Ms * MEDIAN_PER_HALVING ** Math.log2(ratio);
 
+export const meetsDowntimeGoal = ({ downtimeGoalMs, missed = [] }: JudgedRange): boolean =>
+  downtimeGoalMs !== undefined && !missed.includes('p99DowntimeMs');
+
+/** Whether a range gives up a failure case for a downtime goal, as the recommendation may if no stable one meets it. */
+function isUnstableForGoal(range: JudgedRange, rival: JudgedRange): boolean {
+  const isConceded = range.hardship !== undefined && range.hardship.kind !== 'usual-day';
+  return isConceded && meetsDowntimeGoal(range) && (rival.risk === 'unstable' || !meetsDowntimeGoal(rival));
+}
+
+/** Whether a range has a shorter minimum than the downtime goal needs, as a slower rival meets that goal too. */
+function isNeedlesslyShort(range: JudgedRange, rival: JudgedRange): boolean {
+  const isEnough = meetsDowntimeGoal(rival) && !rival.isFragile;
+  return isEnough && rival.timeouts.minMs > range.timeouts.minMs && isSlower(rival, range);
+}
+
 /** The steps of the rule. Each returns why a range loses to a rival, and orders ranges by one figure, so has no circles. */
 const STEPS: readonly ((range: JudgedRange, rival: JudgedRange) => Loss | null)[] = [
-  (range) => (range.risk === 'unstable' ? 'unstable' : null),
+  (range, rival) => (range.risk === 'unstable' && !isUnstableForGoal(range, rival) ? 'unstable' : null),
+  (range, rival) =>
+    hasP99(range) && (range.missed ?? []).length > (rival.missed ?? []).length ? 'goal' : null,
   (range, rival) => (range.risk === 'unproven' && rival.risk === null ? 'unproven' : null),
-  (range, rival) => (hasP99(range) && range.lacksTarget && !rival.lacksTarget ? 'target' : null),
+  (range, rival) => (isNeedlesslyShort(range, rival) ? 'pause' : null),
   (range, rival) => (isSlower(range, rival) ? 'p99' : null),
   (range, rival) => {
     const mayLose = hasP99(range) && (range.isFragile || !rival.isFragile);
     const isWorthIt = isWorthMedian(range, rival) && !isPredictedSlower(rival, range);
     return mayLose && splitsMore(range, rival) && isWorthIt ? 'splits' : null;
   },
-  (range) => (hasP99(range) && range.isFragile ? 'fragile' : null),
+  (range, rival) => {
+    const isForGoal = meetsDowntimeGoal(range) && rival.isFragile;
+    return hasP99(range) && range.isFragile && !isForGoal ? 'fragile' : null;
+  },
 ];
 
 /**

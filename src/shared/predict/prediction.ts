@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import type { SpuriousRate } from './advice';
 import type { ClusterDescription } from './description';
+import { goalsSchema } from './goals';
 import type { Proportion } from '../basics/estimates';
 import { conditionsSchema } from '../experiment/conditions';
 import { seedSchema } from '../experiment/fields';
 import type { RunSummary } from '../results/runStatistics';
-import { targetSchema } from '../results/target';
 import { MAX_NODES, nodeIdSchema } from '../basics/ids';
 import { liveSettingsSchema } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
@@ -36,8 +36,7 @@ export interface PredictQuestion extends Pick<PredictRequest, 'elections' | 'see
 
 export const recommendRequestSchema = z.strictObject({
   settings: liveSettingsSchema.check(z.refine(({ nodes }) => nodes >= 3, 'needs at least 3 nodes')),
-  /** The highest acceptable split-vote rate; null for none. */
-  target: targetSchema.nullable(),
+  goals: goalsSchema,
 });
 
 export const preferRequestSchema = z.strictObject({

@@ -1,5 +1,5 @@
 import type { TraitKey } from '../cluster/traits';
-import type { MinAndHeartbeat } from './advice';
+import type { GoalDowntime, MinAndHeartbeat } from './advice';
 import { failureCasesInWords, type FailureCase } from './failureCase';
 
 /** A timeout range's tolerance of pauses and slow writes. It is calculated, because leader crashes cannot show it. */
@@ -25,6 +25,8 @@ export interface Stability {
 export interface Risks extends Omit<Stability, 'survivesPauseMs'> {
   /** The predicted p99 downtime, which a few hundred trials give only roughly. Null or undefined if there is none. */
   readonly predictedP99Ms?: number | null | undefined;
+  /** Undefined without a downtime goal, or without a prediction. */
+  readonly forGoal?: GoalDowntime | undefined;
 }
 
 /** Returns ranges as they would be judged if the user ruled out the unstated traits. */

@@ -16,6 +16,8 @@ export interface TradeOff {
    * timeout settings.
    */
   readonly line: readonly TradePoint[];
+  /** The current range of the built-in nodes, scaled likewise. Empty if it lies on `line`. */
+  readonly currentLine?: readonly TradePoint[];
   /** Whether the settings on the line have PreVote and the current one does not. */
   readonly addsPreVote: boolean;
   readonly current: TradePoint;
@@ -25,6 +27,6 @@ export interface TradeOff {
   readonly advised: TradePoint | null;
   /** The timeout below which the advisor does not trust a predicted stability; 0 if there is none. */
   readonly unprovenBelowMs: number;
-  /** The timeout up to which settings on the line are unstable only in a failure case, if any are. */
+  /** The timeout up to which settings on the line are unstable, with the case in which the last of them is. */
   readonly unstable?: { readonly hardship: FailureCase; readonly untilMs: number } | undefined;
 }

@@ -128,7 +128,7 @@ function judged({ cell, summary, stability }: SweepCell, { cluster }: Experiment
     cell,
     timeouts: timeoutsOf(cluster),
     ...(stability ?? { risk: null, isFragile: false }),
-    ...measuredFigures(summary, null),
+    ...measuredFigures(summary),
   };
 }
 

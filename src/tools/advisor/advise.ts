@@ -1,39 +1,28 @@
 import { cached, LruCache } from '../../shared/basics/cache';
+import { LabError } from '../../shared/basics/errors';
+import { canonical } from '../../shared/basics/same';
 import type { Advice, AdviceRequest } from '../../shared/predict/advice';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../shared/predict/tradeOff';
 import { computeAdvice } from './computeAdvice';
-import { findingFor, systemAdvice } from './systemAdvice';
-import { rangeTradeOff, systemTradeOff } from './tradeOff';
+import { findingFor, systemAdvice, type SystemRequest } from './systemAdvice';
+import { systemTradeOff } from './tradeOff';
 
-interface Answer {
-  readonly advice: Advice | SystemAdvice;
-  readonly tradeOff: () => TradeOff;
-}
+/** The last finding, because its trade-off is requested right after its advice and builds on the same search. */
+const findings = new LruCache<ReturnType<typeof findingFor>>(1);
 
-/** The last answer, because its trade-off is requested right after it and builds on the same search. */
-const answers = new LruCache<Answer>(1);
+const findingOf = (request: SystemRequest) => cached(findings, canonical(request), () => findingFor(request));
 
 /** Returns a verdict for the request's system or, if it names none, a timeout range for a custom implementation. */
 export function advise(request: AdviceRequest): Advice | SystemAdvice {
-  return answerTo(request).advice;
-}
-
-/** Returns the figures of other timeouts around the advice, which take several times as long as the advice itself. */
-export function adviseTradeOff(request: AdviceRequest): TradeOff {
-  return answerTo(request).tradeOff();
-}
-
-function answerTo(request: AdviceRequest): Answer {
-  return cached(answers, JSON.stringify(request), () => computeAnswer(request));
-}
-
-function computeAnswer(request: AdviceRequest): Answer {
   const { system } = request;
-  if (system === undefined) {
-    const advice = computeAdvice(request);
-    return { advice, tradeOff: () => rangeTradeOff(advice) };
-  }
-  const finding = findingFor({ ...request, system });
-  return { advice: systemAdvice({ ...request, system }, finding), tradeOff: () => systemTradeOff(finding) };
+  if (system === undefined) return computeAdvice(request);
+  return systemAdvice({ ...request, system }, findingOf({ ...request, system }));
+}
+
+/** Returns the figures of other timeouts around a system's advice, which take several times as long as the advice. */
+export function adviseTradeOff(request: AdviceRequest): TradeOff {
+  const { system } = request;
+  if (system === undefined) throw new LabError('bad-argument', 'This trade-off needs a system.');
+  return systemTradeOff(findingOf({ ...request, system }));
 }

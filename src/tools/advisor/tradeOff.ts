@@ -1,24 +1,13 @@
-import { multiplesOf, niceStep } from '../../shared/basics/histogram';
-import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
-import { type Advice, type AdviceGoal, type AdvicePoint } from '../../shared/predict/advice';
-import { adviceQuestion } from '../../shared/predict/adviceEnvironment';
-import { settingInWords } from '../../shared/predict/adviceFigures';
-import { sourceOf } from '../../shared/predict/evidence';
 import type { Instability } from '../../shared/predict/failureCase';
-import { isSameSetting } from '../../shared/predict/sameSetting';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
 import { addsPreVote } from '../../shared/systems/system';
-import { ruleFor } from '../../lab/predict/choice/recommendRange';
+import { stepsAlong, unstablePart } from '../../lab/predict/choice/tradeOffLine';
 import { isUnproven } from './bestSetting';
 import { candidatesFor, DEFAULT_SHAPE, isInReach, scaledSetting, timeoutOf } from './candidates';
 import type { Finding } from './warnings';
-import { pointAt } from '../../lab/predict/choice/rangeSearch';
-import { USUAL_SAMPLE } from '../../lab/predict/failovers/sampleSize';
 
-/** The line extends to this multiple of the longest timeout that it must cover. */
-const REACH = 2;
 /** The highest number of equal steps along the line. */
 const STEPS = 20;
 
@@ -55,53 +44,6 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
   };
 }
 
-export function rangeTradeOff({ request, current, recommended }: Advice): TradeOff {
-  const question = adviceQuestion(request);
-  const { cluster } = question;
-  const rule = ruleFor(question);
-  const pointOf = (point: AdvicePoint): TradePoint => ({
-    ...point,
-    preVote: cluster.preVote,
-    checkQuorum: cluster.checkQuorum,
-    timeoutMs: point.minMs,
-    words: settingInWords(point),
-  });
-  const changes = !isSameSetting(recommended, current);
-  const marked = { current: pointOf(current), advised: changes ? pointOf(recommended) : null };
-  const scaled = (factor: number): TradePoint | null => {
-    if (factor === 1) return pointOf(recommended);
-    const times = (ms: number): number => Number((factor * ms).toPrecision(3));
-    const { minMs, maxMs, heartbeatMs } = recommended;
-    const timeouts = { minMs: times(minMs), maxMs: times(maxMs), heartbeatMs: times(heartbeatMs) };
-    return timeouts.minMs < 1 || timeouts.maxMs > MAX_TIMEOUT_MS
-      ? null
-      : pointOf(pointAt(rule, timeouts, USUAL_SAMPLE));
-  };
-  const isCurrentAssumed = sourceOf(request.evidence, 'range') === 'assumed';
-  const line = lineAround(marked, scaled);
-  return {
-    ...marked,
-    isCurrentAssumed,
-    line,
-    unstable: unstablePart(line, request.goal, (point) => rule.instabilitiesOf(point)),
-    addsPreVote: false,
-    unprovenBelowMs: 0,
-  };
-}
-
-/** Returns the part of a line that lies below the goal for spurious elections, but is unstable in a failure case. */
-function unstablePart(
-  line: readonly TradePoint[],
-  goal: AdviceGoal,
-  instabilitiesOf: (point: TradePoint) => readonly Instability[],
-): TradeOff['unstable'] {
-  const calm = line.filter(({ outlook }) => outlook.spurious.perDay <= goal.spuriousPerDay);
-  const at = calm.findLastIndex((point) => instabilitiesOf(point).length > 0);
-  const last = calm[at];
-  const [hardship] = last === undefined ? [] : instabilitiesOf(last);
-  return last && hardship && { hardship, untilMs: (calm[at + 1] ?? last).timeoutMs };
-}
-
 /**
  * Evaluates round timeouts from the longest down. Stops at the first that elects no leader, because shorter ones are
  * slow to simulate and no better.
@@ -115,11 +57,9 @@ function lineAround(
   alsoMs = 0,
 ): TradePoint[] {
   const baseMs = (advised ?? current).timeoutMs;
-  const endMs = REACH * Math.max(current.timeoutMs, baseMs, alsoMs);
-  const stepMs = niceStep(endMs / STEPS);
-  const timeoutsMs = new Set([stepMs / 2, current.timeoutMs, baseMs, ...multiplesOf(stepMs, stepMs, endMs)]);
+  const { timeoutsMs, stepMs } = stepsAlong([current.timeoutMs, baseMs], STEPS, alsoMs);
   const line = new Map<number, TradePoint>();
-  for (const ms of [...timeoutsMs].sort((a, b) => b - a)) {
+  for (const ms of timeoutsMs) {
     const point = scaled(ms / baseMs);
     // Rounding to ticks can put a setting of other proportions right beside the marked one, and so kink the line.
     if (point === null || (ms !== baseMs && Math.abs(point.timeoutMs - baseMs) < stepMs / 4)) continue;

@@ -1,5 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { RangeContest } from '../../../src/lab/compare/rangeContest';
 import { risksIn } from '../../../src/lab/predict/forecast';
 import { failoverEnvironment } from '../../../src/lab/predict/failovers/failoverEnvironment';
@@ -33,7 +34,7 @@ function winnerOf(ranges: ReturnType<typeof rangeOf>[], seed: number) {
     failovers: range.crashes(1000 + ranges.length * seed + at),
   }));
   let trials = 0;
-  const contest = new RangeContest(sides, null, () => trials >= TRIALS.usual);
+  const contest = new RangeContest(sides, USUAL_GOALS, () => trials >= TRIALS.usual);
   for (; !contest.isOver && trials < TRIALS.continued; trials += BATCH) {
     for (const side of sides) {
       const batch = Array.from({ length: BATCH }, (_, n) => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { RangeContest } from '../../../src/lab/compare/rangeContest';
 import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
@@ -26,7 +27,7 @@ function play(
   most = 2000,
   isLate = false,
 ) {
-  const contest = new RangeContest(ranges, null, () => isLate);
+  const contest = new RangeContest(ranges, USUAL_GOALS, () => isLate);
   for (let n = 1; n <= most; n++) {
     for (const [at, { splitsEvery, longestMs, usualMs }] of laws.entries()) {
       const spreadMs = 150 + ((longestMs - 150) * ((n * 37) % 100)) / 100;
@@ -87,7 +88,7 @@ it.each([
   [false, true],
 ])('a win over a range whose trials were clean (%s) is in doubt: %s', (clean, isInDoubt) => {
   const ranges = pair();
-  const contest = new RangeContest(ranges, null);
+  const contest = new RangeContest(ranges, USUAL_GOALS);
   for (let trial = 1; trial <= 500; trial++) {
     contest.add(ranges[0], [trialWith({ trial, clean, splitTerms: trial % 2 })]);
     contest.add(ranges[1], [trialWith({ trial, splitTerms: 0 })]);

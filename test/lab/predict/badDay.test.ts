@@ -102,7 +102,7 @@ it.each([
   (latency, fromMs, toMs, gravest) => {
     const before = clusterOf(latency, fromMs, toMs);
     const { recommended, badDay, trade } = recommendRange(
-      clusterQuestion(describeCluster(before.settings), null),
+      clusterQuestion(describeCluster(before.settings)),
       SMALL,
     );
     const { minMs, maxMs, heartbeatMs } = recommended;

@@ -16,7 +16,7 @@ function questionOf({ nodes, minMs, maxMs, heartbeatMs, latencyMs, writeMs, guar
   const timing = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs };
   const latency = { kind: 'fixed', ms: latencyMs } as const;
   const settings = { ...DEFAULT_SETTINGS, ...timing, nodes, latency, preVote: guarded, checkQuorum: guarded };
-  return clusterQuestion(describeCluster({ ...settings, persist: { kind: 'fixed', ms: writeMs } }), null);
+  return clusterQuestion(describeCluster({ ...settings, persist: { kind: 'fixed', ms: writeMs } }));
 }
 
 function slowestMeanMs(timeouts, cluster): number {

@@ -80,7 +80,7 @@ describe('the model of a cluster', () => {
   });
 
   it('simulates nothing again to show a recommended or an offered range', () => {
-    const question = clusterQuestion(clusterOf('--nodes 4 --latency 13 --persist 1'), null);
+    const question = clusterQuestion(clusterOf('--nodes 4 --latency 13 --persist 1'));
     const { recommended } = adviseRange(question);
     const [offer] = improvementsFor(question, recommended);
     const five = { ...question.cluster, nodes: 5 };
@@ -93,7 +93,7 @@ describe('the model of a cluster', () => {
   it('keeps the hundreds of samples that a downtime goal takes', () => {
     const cluster = clusterOf('--nodes 3 --latency 0.5 --persist 1 --election-timeout 1000-2000');
     const question = {
-      ...clusterQuestion(cluster, null),
+      ...clusterQuestion(cluster),
       goal: { ...DEFAULT_GOAL, p99DowntimeMs: 100 },
       statedGoals: ['p99DowntimeMs'] as const,
     };
@@ -117,7 +117,7 @@ it.each([
 ])('the remedy of an unstable range is the first that the search would accept: %s', (flags) => {
   const cluster = clusterOf(`${flags} --persist 1`);
   const { remedy } = stabilityOf(cluster);
-  const rule = ruleFor(clusterQuestion(cluster, null));
+  const rule = ruleFor(clusterQuestion(cluster));
   const holds = (timing) => rule.holds({ ...timing, maxMs: 2 * timing.minMs });
   expect(remedy).toBeDefined();
   expect(remedy).toEqual(rule.timings().find(holds));

@@ -16,7 +16,7 @@ const SMALL = { elections: 1000, seed: 1 };
 
 const clusterOf = (flags) => describeExperiment(experimentIn(flags));
 function recommendation(flags, p99DowntimeMs?) {
-  const question = clusterQuestion(clusterOf(flags), null);
+  const question = clusterQuestion(clusterOf(flags));
   const goals = p99DowntimeMs && {
     goal: { ...question.goal, p99DowntimeMs },
     statedGoals: ['p99DowntimeMs'],
@@ -68,7 +68,7 @@ describe('three regions', () => {
 describe('one node down', () => {
   const LOSSY = `--loss 0.1% --transport udp --persist 1 ${GUARDED}`;
   const paceFor = (flags) => {
-    const { minMs, heartbeatMs } = chooseRange(clusterQuestion(clusterOf(flags), null)).recommended;
+    const { minMs, heartbeatMs } = chooseRange(clusterQuestion(clusterOf(flags))).recommended;
     return [minMs, heartbeatMs];
   };
 

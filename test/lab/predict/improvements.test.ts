@@ -1,17 +1,18 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { cancel, cancellable, newCancelFlag } from '../../../src/lab/predict/cancellation';
 import { improvementsFor, whatHelps } from '../../../src/lab/predict/choice/improvements';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';
+import { withChange } from '../../../src/shared/predict/improvement';
 import { clusterIn, raftLab } from '../../main/cli/raftLab';
 
 const questionOf = (flags, persist?) =>
   clusterQuestion(
     describeCluster({ ...clusterIn(flags), ...(persist && { persist: parseDistribution(persist) }) }),
-    null,
   );
 const jsonOf = async (line) => JSON.parse((await raftLab(`${line} --json`)).out);
 
@@ -159,4 +160,16 @@ it('the JSON names the site of an added node, and the offer’s figures are thos
     `predict --places us-east+us-east+london+frankfurt+london --election-timeout ${minMs}-${maxMs} --heartbeat ${heartbeatMs}`,
   );
   expect(recommendation.current.outlook.splitVotes).toBe(outlook.splitVotes);
+});
+
+it('offers the change that meets a downtime goal which no range does, and names a goal that a range meets', () => {
+  const { cluster } = questionOf('--nodes 3 --latency 1 --no-blocking-writes --transport udp', '8');
+  const askedFor = (p99DowntimeMs) => clusterQuestion(cluster, { ...USUAL_GOALS, p99DowntimeMs });
+  const { recommended, reachableGoalMs } = recommendRange(askedFor(200));
+  expect(recommended.feasible).toBe(false);
+  expect(recommendRange(askedFor(reachableGoalMs)).recommended.feasible).toBe(true);
+  const [{ change, recommended: after }] = whatHelps(askedFor(200)).improvements;
+  expect(after.feasible).toBe(true);
+  const changed = { ...askedFor(200), cluster: withChange(cluster, change) };
+  expect(recommendRange(changed).recommended.feasible).toBe(true);
 });

@@ -33,7 +33,7 @@ const SAMPLE = { elections: 2000, seed: 1 };
 /** Returns the cluster at its recommended range, and each offer with the design that it leads to. */
 function offersFor(flags) {
   const cluster = describeExperiment(experimentIn(`--engine simulation ${flags}`));
-  const question = clusterQuestion(cluster, null);
+  const question = clusterQuestion(cluster);
   const advised = withShownFigures(chooseRange(question).recommended, cluster, SAMPLE);
   const offers = improvementsFor(question, advised, SAMPLE).map(({ change, recommended }) => ({
     change,

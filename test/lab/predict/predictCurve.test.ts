@@ -1,5 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { predictCurve } from '../../../src/lab/predict/choice/predictCurve';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
@@ -10,15 +11,14 @@ import { describeCluster } from '../../../src/shared/predict/description';
 import { useSmallSamples } from '../../tools/advisor/smallSamples';
 
 const fixed = (ms) => ({ latency: { kind: 'fixed', ms } as const });
-const curveOf = (settings, more = {}) => predictCurve({ settings, target: null, untilMs: 300, ...more });
+const curveOf = (settings, more = {}) =>
+  predictCurve({ settings, goals: USUAL_GOALS, untilMs: 300, ...more });
 
 it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
   'with %o the curve passes through the recommended range, and does not zigzag',
   async (changed) => {
     const settings = { ...FIRST_SETTINGS, ...changed };
-    const { minMs, maxMs, outlook } = recommendRange(
-      clusterQuestion(describeCluster(settings), null),
-    ).recommended;
+    const { minMs, maxMs, outlook } = recommendRange(clusterQuestion(describeCluster(settings))).recommended;
     const line = await curveOf(settings, { untilMs: 2 * maxMs });
     expect(new Set(line.map((sample) => sample.minMs))).toEqual(new Set([minMs]));
     expect(line.find((sample) => sample.maxMs === maxMs)).toMatchObject({
@@ -45,7 +45,7 @@ it('the curve reaches a long timeout with a bounded number of samples', async ()
 it.each([151, 333, 777])('the curve has a sample at the current range of 150–%i ms', async (maxMs) => {
   useSmallSamples();
   const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs };
-  const { current, recommended } = recommendRange(clusterQuestion(describeCluster(settings), null));
+  const { current, recommended } = recommendRange(clusterQuestion(describeCluster(settings)));
   const line = await curveOf(settings, { untilMs: maxMs });
   const maximums = line.map((sample) => sample.maxMs);
   expect(maximums).toEqual([...new Set(maximums)].sort((a, b) => a - b));

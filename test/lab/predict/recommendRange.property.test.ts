@@ -39,7 +39,7 @@ it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i] as const))(
   'no sweep from twice the minimum beats the range for %i nodes at %i ms with a loss of %f and PreVote %s',
   (nodes, ms, loss, preVote, seed) => {
     const settings = { ...DEFAULT_SETTINGS, nodes, latency: { kind: 'fixed', ms } as const, loss, preVote };
-    const question = clusterQuestion(describeCluster(settings), null);
+    const question = clusterQuestion(describeCluster(settings));
     const { minMs, maxMs, heartbeatMs, feasible } = recommendRange(question, SHOWN).recommended;
     const crash = (factor) => {
       const timeouts = { minMs, maxMs: minMs + factor * (maxMs - minMs), heartbeatMs };

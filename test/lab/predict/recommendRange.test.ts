@@ -29,7 +29,6 @@ function questionOf(
       ...settings,
       ...given,
     }),
-    null,
   );
   return {
     ...question,
@@ -229,7 +228,7 @@ it.each([0, 20, 200])(
       { cluster: describeCluster(settings), elections: 20_000, seed: 1 },
       null,
     ).simulated!;
-    const { current, recommended } = recommendRange(clusterQuestion(describeCluster(settings), null));
+    const { current, recommended } = recommendRange(clusterQuestion(describeCluster(settings)));
     expect(current.outlook).toMatchObject({
       p50DowntimeMs: summary.downtimeMs.p50,
       p99DowntimeMs: summary.downtimeMs.p99,

@@ -12,7 +12,7 @@ const LOSSY = '--nodes 3 --latency 15 --loss 1%';
 const SLOW = '--nodes 3 --latency 0.3 --persist lognormal:12:0.8';
 const folder = folderForSuite();
 
-const questionOf = (flags) => clusterQuestion(describeExperiment(experimentIn(flags)), null);
+const questionOf = (flags) => clusterQuestion(describeExperiment(experimentIn(flags)));
 const recommendation = (flags) => recommendRange(questionOf(flags), { elections: 100, seed: 1 });
 
 it.each([

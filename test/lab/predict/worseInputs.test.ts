@@ -93,7 +93,7 @@ describe.each(INPUTS)('a higher %s', (input) => {
     const property = fc.property(clusters, (cluster) => {
       fc.pre(isWorse(input, cluster));
       const points = ladderOf(cluster, input).map(
-        (one) => chooseRange(clusterQuestion(one, null), ROUGH).recommended,
+        (one) => chooseRange(clusterQuestion(one), ROUGH).recommended,
       );
       // A shorter heartbeat or a wider range can stand in for one round step of the minimum.
       expectRising(
@@ -109,7 +109,7 @@ it.each([60_000, 25_000])('a stall of %i ms that recurs does not hide the electi
   const flags = '--nodes 3 --latency 0.3 --check-quorum --persist lognormal:5:1.07 --write-rate 200';
   const choose = (stallMs) => {
     const experiment = experimentIn(`${flags} --no-blocking-writes --stalls-per-day 1 --stall ${stallMs}`);
-    return recommendRange(clusterQuestion(describeExperiment(experiment), null), { elections: 100, seed: 1 });
+    return recommendRange(clusterQuestion(describeExperiment(experiment)), { elections: 100, seed: 1 });
   };
   const { current, recommended, trade, why } = choose(ms);
   expect(current.outlook.spurious.perDay).toBeGreaterThan(300);

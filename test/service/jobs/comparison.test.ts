@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { LabService } from '../../../src/service/labService';
 import type { LabFrame } from '../../../src/shared/contract/contract';
 import { FAST_FRAME_MS } from '../../../src/shared/contract/measurement';
@@ -39,7 +40,7 @@ async function compare(measured = -1, compared = twoRanges()) {
     earlier: [],
     isMeasured: at === measured,
   }));
-  await lab.api.compareRanges({ ranges, crash: 'kill', fast: true, target: null });
+  await lab.api.compareRanges({ ranges, crash: 'kill', fast: true, goals: USUAL_GOALS });
   await pass();
 }
 const maximum = () => frames.at(-1)!.cluster!.settings.electionTimeoutMaxMs;

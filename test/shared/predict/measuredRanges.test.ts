@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { proportionOf, wilson } from '../../../src/shared/basics/proportion';
 import { seededRandom } from '../../../src/node/random';
 import {
@@ -9,6 +10,7 @@ import {
   judgeRanges,
   measuredFigures,
 } from '../../../src/shared/predict/measuredRanges';
+import { judgedByGoals } from '../../../src/shared/predict/measuredGoals';
 import type { Stability } from '../../../src/shared/predict/stability';
 import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 
@@ -18,7 +20,14 @@ function range(
   maxMs,
   rate,
   p99,
-  { trials = 1000, p50 = 230, risk = null as Stability['risk'], target = null as number | null } = {},
+  {
+    trials = 1000,
+    p50 = 230,
+    risk = null as Stability['risk'],
+    target = null as number | null,
+    goalMs = null as number | null,
+    ...predicted
+  } = {},
 ) {
   const half = 0.06 * Math.sqrt(1000 / trials);
   const summary = {
@@ -30,13 +39,16 @@ function range(
       p99: { low: p99 * (1 - half), high: trials < 368 ? null : p99 * (1 + half) },
     },
   };
-  return {
+  const measured = {
     id: `${minMs}-${maxMs}`,
     timeouts: { minMs, maxMs, heartbeatMs: 75 },
     isFragile: maxMs < 2 * minMs,
     risk,
-    ...measuredFigures(summary, target),
+    ...predicted,
+    ...measuredFigures(summary),
   };
+  const goals = { ...USUAL_GOALS, splitVotes: target, p99DowntimeMs: goalMs };
+  return judgedByGoals(measured, summary.splitVoteRate, 5, goals);
 }
 const usual = range(150, 300, 0.058, 460);
 const wider = range(150, 500, 0.012, 455);
@@ -109,7 +121,7 @@ it('trials of unknown outcome do not win on split votes', () => {
     downtimeMs: { p50: 230, p99: 455, max: 500 },
     downtimeIntervals: { p99: { low: 440, high: null } },
   };
-  expect(bestOf([usual, { ...wider, ...measuredFigures(summary, null) }])).toHaveLength(2);
+  expect(bestOf([usual, { ...wider, ...measuredFigures(summary) }])).toHaveLength(2);
 });
 
 it('an unstable range is never best, even if it is the quickest or all others are unstable too', () => {
@@ -174,7 +186,7 @@ it('a range whose trials all hit the time cap loses', () => {
     downtimeMs: { p50: null, p99: null, max: null },
     downtimeIntervals: { p50: unknown, p99: unknown },
   };
-  expect(bestOf([wider, { ...usual, ...measuredFigures(summary, null) }])).toEqual(['150-500']);
+  expect(bestOf([wider, { ...usual, ...measuredFigures(summary) }])).toEqual(['150-500']);
 });
 
 it('adding a losing range does not turn a tie into a winner', () => {
@@ -297,4 +309,58 @@ it.each([
   [null, null, null, false],
 ])('a p99 of %s ms within %s and %s is uncertain: %s', (p99, low, high, expected) => {
   expect(isP99Uncertain({ downtimeMs: { p99 }, downtimeIntervals: { p99: { low, high } } })).toBe(expected);
+});
+
+describe('with a downtime goal of 1000 ms', () => {
+  const at = (minMs, maxMs, p99, more = {}) => range(minMs, maxMs, 0.004, p99, { goalMs: 1000, ...more });
+  const busy = (idleMs, p99Ms) => ({ predictedP99Ms: idleMs, forGoal: { p99Ms, writesPerSecond: 500 } });
+  const slow = at(1000, 2000, 1890, busy(1890, 1930));
+  const lowered = at(500, 1000, 950, busy(945, 966));
+  const onBadDay = { risk: 'unstable', hardship: { kind: 'bad-day' } };
+
+  it.each([
+    ['the range that meets it', [slow, lowered], ['500-1000']],
+    ['the higher minimum of two that meet it', [lowered, at(150, 300, 300, busy(300, 310))], ['500-1000']],
+    ['not one that misses it only under load', [at(520, 1040, 960, busy(960, 1200)), lowered], ['500-1000']],
+    ['a fragile range if no other meets it', [slow, at(700, 900, 900, busy(900, 920))], ['700-900']],
+    ['not a fragile range otherwise', [lowered, at(700, 900, 900, busy(900, 920))], ['500-1000']],
+    ['one that gives up a bad day if no other meets it', [slow, at(400, 800, 780, onBadDay)], ['400-800']],
+    ['not such a range otherwise', [lowered, at(400, 800, 780, onBadDay)], ['500-1000']],
+    [
+      'never one that is unstable on a usual day',
+      [slow, at(400, 800, 780, { risk: 'unstable' })],
+      ['1000-2000'],
+    ],
+  ])('the best is %s', (_, ranges, best) => {
+    expect(bestOf(ranges)).toEqual(best);
+  });
+
+  it.each([
+    ['a p99 above it by chance', at(500, 1000, 1020, busy(945, 966)), []],
+    ['a p99 above it beyond chance', at(500, 1000, 1100, busy(945, 966)), ['p99DowntimeMs']],
+    ['a predicted miss that the trials refute', at(500, 1000, 800, busy(1050, 1070)), []],
+    ['a predicted miss that they do not', at(500, 1000, 990, busy(1050, 1070)), ['p99DowntimeMs']],
+  ])('%s decides whether it is missed', (_, one, missed) => {
+    expect(one.missed).toEqual(missed);
+  });
+
+  it('the verdict says how the best range stands against it', () => {
+    const whyOf = (ranges) => {
+      const verdict = bestMeasured(ranges);
+      return verdictInWords(verdict, { chosen: chosenRange(verdict), currentId: slow.id }).why;
+    };
+    expect(whyOf([slow, lowered])).toMatch(
+      /^500–1000 ms meets your goal of 1000 ms, with a p99 of 950 ms\. 1000–2000 ms misses it, with a p99 of 1890 ms\./,
+    );
+    expect(whyOf([slow, at(600, 1200, 1150, busy(1150, 1170))])).toMatch(
+      /^600–1200 ms misses your goal of 1000 ms, with a p99 of 1150 ms\./,
+    );
+    expect(whyOf([slow, at(700, 900, 900)])).toContain('But it is fragile');
+  });
+});
+
+it('a range that sends more heartbeats than the goal allows misses it', () => {
+  const missedAt = (heartbeatsPerSecond) =>
+    judgedByGoals(wider, wilson(0, 1), 5, { ...USUAL_GOALS, heartbeatsPerSecond }).missed;
+  expect([missedAt(50), missedAt(54)]).toEqual([['heartbeatsPerSecond'], []]);
 });

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
 import { figureSvg } from '../../../src/shared/figures/figureSvg';
 import { tradeOffFigure } from '../../../src/shared/figures/tradeOffFigure';
-import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { advise, adviseTradeOff } from '../../../src/tools/advisor/advise';
@@ -130,39 +129,4 @@ describe('the trade-off of a system', () => {
       }
     },
   );
-});
-
-describe('the trade-off of a generic range', () => {
-  const { advice, tradeOff, chart } = asked({
-    form: { nodes: 5, roundTripMs: 40, roundTripP99Ms: 60, transport: 'udp', blockingWrites: false },
-  });
-
-  it('passes through the recommended range, and scales the maximum and the heartbeat with the minimum', () => {
-    const { minMs, maxMs, heartbeatMs, outlook } = advice.recommended;
-    expect(tradeOff.line).toContainEqual(expect.objectContaining({ minMs, maxMs, outlook }));
-    expect(tradeOff.line.at(-1)).toMatchObject({
-      minMs: 2 * minMs,
-      maxMs: 2 * maxMs,
-      heartbeatMs: 2 * heartbeatMs,
-    });
-  });
-
-  it('names both ranges in full, because they can have the same minimum', () => {
-    expect(layer(chart.beneath, 'default, 150–300 ms').points[0].y).toBe(
-      advice.current.outlook.p99DowntimeMs,
-    );
-    expect(layer(chart, `recommended, 150–${advice.recommended.maxMs} ms`).points).toHaveLength(1);
-  });
-});
-
-it('the trade-off shades the minimums that suit a usual day, but fail without a site', () => {
-  useSmallSamples();
-  const { advice, tradeOff, chart } = asked({
-    form: { nodes: 5, places: parsePlaces('us-east+london+singapore') },
-  });
-  expect(tradeOff.unstable).toMatchObject({
-    hardship: { site: 'london' },
-    untilMs: advice.recommended.minMs,
-  });
-  expect(layer(chart, 'unstable without london')).toBeDefined();
 });

@@ -24,16 +24,24 @@ export function mayBeFast(cluster: ClusterDescription, limitMs: number, size: Sa
   );
 }
 
-/** Whether the p99 downtime is within the limit, on the full sample with its whole confidence interval. */
+/** Returns the p99 downtime that a leader stays within, on the full sample with its whole confidence interval. */
+function atMostMs(leader: ClusterDescription, size: SampleSize): number {
+  const crashes = sampleOf(leader).take(size);
+  const { high } = quantileInterval(ascending(crashes.endedMs), 0.99, crashes.capped);
+  const p99Ms = size === explorerOf(size) ? crashes.p99Ms(CAUTION) : (high ?? Infinity);
+  return needsCore(leader) ? LOG_REPAIR * p99Ms : p99Ms;
+}
+
 export function isFast(cluster: ClusterDescription, limitMs: number, size: SampleSize): boolean {
-  const atMostMs = (leader: ClusterDescription): number => {
-    const crashes = sampleOf(leader).take(size);
-    const { high } = quantileInterval(ascending(crashes.endedMs), 0.99, crashes.capped);
-    const p99Ms = size === explorerOf(size) ? crashes.p99Ms(CAUTION) : (high ?? Infinity);
-    return needsCore(leader) ? LOG_REPAIR * p99Ms : p99Ms;
-  };
   return (
     mayBeFast(cluster, limitMs, explorerOf(size)) &&
-    busyAndIdle(cluster).every((leader) => atMostMs(leader) <= limitMs)
+    busyAndIdle(cluster).every((leader) => atMostMs(leader, size) <= limitMs)
   );
+}
+
+/** Returns the shortest goal of two digits for which the cluster is fast, ms. Undefined if it is for none. */
+export function reachableGoalMs(cluster: ClusterDescription, size: SampleSize): number | undefined {
+  const ms = Math.max(...busyAndIdle(cluster).map((leader) => atMostMs(leader, size)));
+  const stepMs = 10 ** Math.max(0, Math.floor(Math.log10(ms)) - 1);
+  return ms < Infinity ? stepMs * Math.ceil(ms / stepMs) : undefined;
 }

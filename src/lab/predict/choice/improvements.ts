@@ -1,4 +1,5 @@
 import { MAX_NODES } from '../../../shared/basics/ids';
+import { medianOf } from '../../../shared/delays/delayTail';
 import { safestSites } from '../../../shared/delays/siteLoss';
 import { isSlowDisk } from '../../../shared/delays/slowDisk';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
@@ -50,7 +51,7 @@ const SHORTER_TAIL = 0.95;
 const FEWEST_SPLITS = 20;
 
 /** Returns the changes of a setting, and then those of the hardware. Each list is in the order of the effort. */
-function changesToTry(cluster: ClusterDescription): Change[][] {
+function changesToTry(cluster: ClusterDescription, isGoalMissed: boolean): Change[][] {
   const { nodes, places, preVote, blockingWrites, persist, assumed } = cluster;
   // With three nodes or an even number, a crash leaves the fewest votes to spare.
   const added = nodes === 3 ? 2 : 1 - (nodes % 2);
@@ -66,7 +67,11 @@ function changesToTry(cluster: ClusterDescription): Change[][] {
         added,
         ...(places && { sites: safestSites(places, nodes, added) }),
       },
-    !assumed.persist && isSlowDisk(persist) && { kind: 'disk', writeMs: ASSUMED_WRITE.ms },
+    !assumed.persist &&
+      (isSlowDisk(persist) || (isGoalMissed && medianOf(persist) > ASSUMED_WRITE.ms)) && {
+        kind: 'disk',
+        writeMs: ASSUMED_WRITE.ms,
+      },
   ];
   return [settings, hardware].map((changes) =>
     changes.flatMap((change) => (change ? withNeededCheckQuorum(cluster, change) : [])),
@@ -80,6 +85,11 @@ function isWorthAsShown({ outlook: from }: AdvicePoint, { outlook: to }: AdviceP
     { p99Ms: from.p99DowntimeMs ?? Infinity, splitVotes: from.splitVotes },
     { p99Ms: to.p99DowntimeMs ?? Infinity, splitVotes },
   );
+}
+
+function missesDowntimeGoal(question: RangeQuestion, { outlook }: AdvicePoint): boolean {
+  const goal = goalsInForce(question);
+  return goal.p99DowntimeMs < Infinity && !meets(goal, 'p99DowntimeMs', outlook);
 }
 
 interface Advised {
@@ -104,6 +114,7 @@ function betterWith(change: Change, question: RangeQuestion, before: Advised, si
   const estimate = model.crashesAt(point, size);
   const [from, to] = [before.estimate.compared(), estimate.compared()];
   const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
+  if (point.feasible && missesDowntimeGoal(question, before.point)) return { point, estimate };
   const isBetter =
     estimate.p99Ms() < Infinity &&
     estimate.tailMs <= mostTail * before.estimate.tailMs &&
@@ -117,12 +128,13 @@ function mayBeBetter(small: Crashes, before: Advised): boolean {
 
 /**
  * Whether a small sample at the advised range shows that a change is not worth a search of its own. That does not
- * follow if the advice had to raise the minimum, which the change may make unnecessary.
+ * follow if the advice had to raise the minimum, which the change may make unnecessary, or if it misses a downtime goal.
  */
-function isHopeless(changed: ClusterModel, { cluster }: RangeQuestion, before: Advised): boolean {
+function isHopeless(changed: ClusterModel, question: RangeQuestion, before: Advised): boolean {
   const { point } = before;
   return (
-    isSameMinAndHeartbeat(point, timeoutsOf(cluster)) &&
+    !missesDowntimeGoal(question, point) &&
+    isSameMinAndHeartbeat(point, timeoutsOf(question.cluster)) &&
     !mayBeBetter(changed.crashesAt(point, MEDIUM), before)
   );
 }
@@ -145,7 +157,7 @@ function ranked(changes: readonly Change[], question: RangeQuestion, before: Adv
 
 /**
  * Returns up to two changes that are clearly better than the recommended range alone and keep a stable leader, settings
- * before hardware. After `recommendRange` for the same question, this reuses its samples.
+ * before hardware. A change that meets a missed downtime goal comes first, however little it gains. After `recommendRange` for the same question, this reuses its samples.
  *
  * @param advised the recommended setting, with the figures that are shown for it
  * @param size the sample behind those figures
@@ -158,7 +170,11 @@ export function improvementsFor(
   const { cluster } = question;
   if (advised.heartbeatMs > advised.minMs) return [];
   const before = { point: advised, estimate: modelOf(cluster).crashesAt(advised, USUAL_SAMPLE) };
-  const promising = changesToTry(cluster).flatMap((changes) => ranked(changes, question, before));
+  const isGoalMissed = missesDowntimeGoal(question, advised);
+  const isRemedy = ({ point }: Advised): number => Number(isGoalMissed && point.feasible);
+  const promising = changesToTry(cluster, isGoalMissed)
+    .flatMap((changes) => ranked(changes, question, before))
+    .sort((a, b) => isRemedy(b) - isRemedy(a));
   const goal = goalsInForce(question);
   const limited = { ...size, budgetEvents: undefined };
   // The figures that are shown decide: their sample is larger than the search's, and includes the client load.
@@ -168,9 +184,9 @@ export function improvementsFor(
     const isMet = (name: GoalName): boolean => meets(goal, name, recommended.outlook);
     const keepsGoals = GOAL_NAMES.every((name) => isMet(name) || !meets(goal, name, advised.outlook));
     const elects = recommended.outlook.p99DowntimeMs !== null;
-    return elects && keepsGoals && isWorthAsShown(advised, recommended)
-      ? { change, recommended: { ...recommended, feasible: GOAL_NAMES.every(isMet) } }
-      : null;
+    const feasible = GOAL_NAMES.every(isMet);
+    const isWorthIt = isWorthAsShown(advised, recommended) || (feasible && isGoalMissed);
+    return elects && keepsGoals && isWorthIt ? { change, recommended: { ...recommended, feasible } } : null;
   };
   const offered: Improvement[] = [];
   for (const { change, ...after } of promising) {

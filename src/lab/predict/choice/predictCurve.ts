@@ -51,14 +51,14 @@ function sampleBetween(nodes: number, isSketch = false): SampleSize {
   return { ...USUAL_SAMPLE, elections: few, budgetEvents: SKETCH.budgetEvents };
 }
 
-async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveRequest): Promise<CurveLine> {
+async function rangeLine({ settings, goals, untilMs, isSketch = false }: CurveRequest): Promise<CurveLine> {
   const cluster = describeCluster(settings);
   const current = timeoutsOf(settings);
   const isPerNode = hasNodeTimeouts(settings);
   const recommended: Timeouts =
     isPerNode || settings.loss > MAX_LOSS
       ? current
-      : chooseRange(clusterQuestion(cluster, target)).recommended;
+      : chooseRange(clusterQuestion(cluster, goals)).recommended;
   const shownSample = ({ minMs, maxMs, heartbeatMs }: Timeouts): CurveSample[] => {
     const timeouts = { minMs, maxMs, heartbeatMs };
     const varied = withTimeouts(cluster, timeouts);

@@ -30,6 +30,7 @@ import { causesOfElections } from '../removedInputs';
 import { badDayOf, goalDowntime, withShownFigures } from '../shownFigures';
 import type { ClusterModel } from '../clusterModel';
 import { explorerOf, MEDIUM, USUAL_SAMPLE, type SampleSize } from '../failovers/sampleSize';
+import { reachableGoalMs } from './downtimeGoal';
 import { fixForNoRange, fixForStopgap } from './firstFix';
 import { fragileWidthMs, isFragile } from './fragility';
 import { choiceForGoal } from './goalSearch';
@@ -178,10 +179,20 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
   return { ...found, ...words };
 }
 
-/** Like `adviseRange`, with the width below which ranges are fragile. */
+/** Like `adviseRange`, with the figures that only the window shows. */
 export function recommendRange(question: RangeQuestion, size?: SampleSize): Recommendation {
   const advice = adviseRange(question, size);
-  return { ...advice, fragileWidthMs: fragileWidthOf(advice, question.cluster) };
+  const { recommended, badDay } = advice;
+  const goal = goalsInForce(question);
+  const missesGoal =
+    badDay !== null && goal.p99DowntimeMs < Infinity && !meets(goal, 'p99DowntimeMs', recommended.outlook);
+  return {
+    ...advice,
+    fragileWidthMs: fragileWidthOf(advice, question.cluster),
+    reachableGoalMs: missesGoal
+      ? reachableGoalMs(withTimeouts(question.cluster, recommended), USUAL_SAMPLE)
+      : undefined,
+  };
 }
 
 /** See `Recommendation.fragileWidthMs`. For a long minimum, it takes many simulations. */
