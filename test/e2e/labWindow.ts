@@ -36,7 +36,7 @@ export class LabWindow {
     return window;
   }
 
-  /** The name of the run on screen, which is among the folded details. */
+  /** The name of the run on screen, which is among the details of the enlarged card. */
   get subject(): Locator {
     return this.field('Shown run');
   }

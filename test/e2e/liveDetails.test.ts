@@ -83,14 +83,20 @@ it('the ring’s buttons and nodes keep their places when the view is paused or 
 });
 
 it('every panel can fill the window, and Escape returns', async () => {
-  const buttons = await page.getByRole('button', { name: /^Enlarge/ }).all();
-  expect(buttons).toHaveLength(6);
-  for (const button of buttons) {
-    await button.click();
+  const buttons = page.getByRole('button', { name: /^Enlarge/ });
+  const byButton = (await buttons.all()).map((button) => () => button.click());
+  const byMenu = ['Downtime', 'Terms and commits'].map((chart) => async () => {
+    await page.getByRole('button', { name: `Options for ${chart}` }).click();
+    await page.getByRole('menuitem', { name: 'Enlarge' }).click();
+    await page.getByRole('menu').waitFor({ state: 'detached' });
+  });
+  expect(byButton).toHaveLength(4);
+  for (const enlarge of [...byButton, ...byMenu]) {
+    await enlarge();
     expect((await boxOf(page.locator('.enlarged'))).width).toBeGreaterThan(900);
-    expect(await page.getByRole('button', { name: /^Enlarge/ }).count()).toBe(0);
+    expect(await buttons.count()).toBe(0);
     await page.keyboard.press('Escape');
-    await expect.poll(() => page.getByRole('button', { name: /^Enlarge/ }).count()).toBe(6);
+    await expect.poll(() => buttons.count()).toBe(4);
   }
 });
 

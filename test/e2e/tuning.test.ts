@@ -148,12 +148,14 @@ it('a damaged settings file is set aside with a message, and the runs are still 
 
 it('one key applies the recommended range and decides the target, and the export has the trials that count', async () => {
   await window.set('Latency, one way', 15);
-  await window.page.getByText('Details and target').click();
-  await window.set('Target', 40);
+  await window.button('Other goals').click();
+  await window.page.getByRole('textbox', { name: 'Split votes' }).fill('40');
+  await window.page.keyboard.press('Enter');
+  await window.page.keyboard.press('Escape');
   const answer = window.field('Split-vote rate');
   await window.button(/^Use 150–500 ms and measure/).waitFor();
   await window.page.keyboard.press('u');
-  await answer.getByText(/Target 40%:\s*(Met|Missed)\s*$/).waitFor();
+  await answer.getByText(/Goal 40%:\s*(Met|Missed)\s*$/).waitFor();
   const rows = await window.exportTrials();
   const splits = rows.filter((row) => row['split_vote'] === '1').length;
   expect(rows.length).toBeGreaterThanOrEqual(100);

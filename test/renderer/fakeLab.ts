@@ -61,6 +61,8 @@ import { fakeAdvice, fakeRecommendation, fakeTradeOff } from './fakeAdvice';
 import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
 import { settingsPreferring } from '../../src/lab/predict/choice/preferLeaders';
+import { rangeTradeOff } from '../../src/lab/predict/choice/rangeTradeOff';
+import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
 import { stabilityOf } from '../../src/lab/predict/choice/stability';
 import { summariseTrials } from '../../src/lab/predict/summariseTrials';
 import { planCell } from '../../src/lab/sweep/plan';
@@ -439,8 +441,13 @@ export class FakeLab implements LabApi {
   readonly prefer: LabApi['prefer'] = ({ settings, nodes }) =>
     Promise.resolve(settingsPreferring(settings, nodes));
 
-  readonly stability: LabApi['stability'] = (cluster) =>
-    Promise.resolve(stabilityOf(describeCluster(cluster)));
+  readonly stability: LabApi['stability'] = ({ cluster, goals }) =>
+    Promise.resolve(stabilityOf(describeCluster(cluster), goals));
+
+  readonly tradeOff: LabApi['tradeOff'] = (request) => {
+    this.calls.push({ name: 'tradeOff', argument: request });
+    return rangeTradeOff(clusterQuestion(describeCluster(request.settings), request.goals));
+  };
 
   readonly forecast: LabApi['forecast'] = (request) => {
     this.calls.push({ name: 'forecast', argument: request });

@@ -88,7 +88,7 @@ it.each([
   ['a LAN', LAN],
   ['three regions', THREE_REGIONS],
 ])('%s: Live and the Advisor give one range and rate, and a new sweep agrees', (_, settings) => {
-  const { trade, current, recommended } = recommendRange(clusterQuestion(describeCluster(settings), null));
+  const { trade, current, recommended } = recommendRange(clusterQuestion(describeCluster(settings)));
   expect(computeAdvice(adviceRequest(settings))).toMatchObject({ trade, current, recommended });
 
   const trials = 4000;

@@ -36,7 +36,7 @@ const ABOUT_OFFER: Readonly<Record<Offer['kind'], string>> = {
   use: 'Applies the design that the verdict advises.',
   measure: 'Measures the current range on real nodes, without the live cluster’s faults.',
   settle:
-    'Crashes leaders on real nodes with the recommended range: until your target is met or missed, or without a target until the split-vote rate is known to ± 1 point from at least 1,000 trials.',
+    'Crashes leaders on real nodes with the recommended range: until your goal for split votes is met or missed, or without one until the split-vote rate is known to ± 1 point from at least 1,000 trials.',
 };
 
 export function measurementActions() {
@@ -99,7 +99,7 @@ export function measurementActions() {
           return tuning.faults === null ? 'Measure this range' : 'Measure without faults';
         if (offer.kind === 'use') return `Use ${nameOf(offer.settings)}`;
         if (offer.settings !== null) return `Use ${nameOf(offer.settings)} and measure`;
-        return measurement.target === null ? 'Confirm on real nodes' : 'Measure until decided';
+        return measurement.goals.splitVotes === null ? 'Confirm on real nodes' : 'Measure until decided';
       },
       get about() {
         return ABOUT_OFFER[verdicts.offer.kind];

@@ -9,7 +9,7 @@ const textOf = (selector: string) =>
 
 async function play(title: string): Promise<void> {
   const { button, pass } = opened();
-  await click(button('Failures'));
+  await click(button('Faults'));
   await click(button(title));
   await pass(1500);
 }
@@ -40,7 +40,7 @@ it('one click repairs a stalled disk', async () => {
 it('the menu disables a failure that the cluster cannot have, with the reason', async () => {
   const { pass, button } = await start({ settings: { ...FIRST_SETTINGS, nodes: 3 } });
   await pass(1500);
-  await click(button('Failures'));
+  await click(button('Faults'));
   expect(button('One hub').getAttribute('aria-disabled')).toBe('true');
   expect(button('One hub').textContent).toContain('needs at least 4 running nodes');
 });

@@ -75,9 +75,10 @@ it('the commit chart names the values chosen in its menu or the palette', async 
   expect(textOf('[aria-label="Terms and commits"] .history')).toContain('commit index');
 });
 
-it('one button switches between the charts and the logs', async () => {
+it('the plot’s menu leads to the logs, and one button back', async () => {
   const { button } = await live();
-  await click(button('Show logs'));
+  await click(button('Options for Terms and commits'));
+  await click(button('Logs or charts'));
   expect(textOf('[aria-label="Terms and commits"]')).toBeUndefined();
   await click(button('Show charts'));
   expect(textOf('[aria-label="Terms and commits"]')).toBeDefined();

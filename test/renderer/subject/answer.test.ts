@@ -1,5 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
@@ -25,9 +26,9 @@ const card = () => `${textOf('Split-vote rate')} ${textOf('Comparison')}`;
 
 /** A recommendation simulates about 100,000 crashes, and most tests ask for the same few. */
 const recommendations = new Map();
-const recommend = ({ settings, target }) =>
+const recommend = ({ settings, goals }) =>
   Promise.resolve().then(() => {
-    const question = clusterQuestion(describeCluster(settings), target);
+    const question = clusterQuestion(describeCluster(settings), goals);
     const key = JSON.stringify(question);
     if (!recommendations.has(key)) recommendations.set(key, recommendRange(question));
     return structuredClone(recommendations.get(key));
@@ -49,7 +50,7 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
   expect(card()).toMatch(
     /Compare with 150–500 ms.*Recommended: 150–500 ms A fifth of the split votes and the same p99 downtime, for a median \d\d ms longer \(predicted\)\./,
   );
-  expect(card()).not.toMatch(/Met|Missed|decided|faults/);
+  expect(card()).not.toMatch(/Met|Missed|decided|ithout faults/);
   await press('u');
   await pass(100);
   expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(300);
@@ -62,7 +63,7 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
     ranges: [side(300), side(500)],
     crash: 'kill',
     fast: true,
-    target: null,
+    goals: USUAL_GOALS,
     mayContinue: true,
   });
 });
@@ -114,7 +115,7 @@ it.each([
     0,
     50,
     null,
-    /Measure.*Keep 150–500 ms A wider range splits fewer votes .* is fragile\. Shorter minimums were not tried: /,
+    /Measure.*Keep 150–500 ms A wider range splits fewer votes .* is fragile\. To fail over faster, set a downtime goal\./,
   ],
 ])('Live judges %i split votes in %i trials with a p99 of %i ms', async (splits, trials, p99Ms, expected) => {
   await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, splits, trials, p99Ms)]);
@@ -122,15 +123,17 @@ it.each([
 });
 
 it('a target widens the range, can be cleared, and is measured until decided', async () => {
-  const { field, pass, press, lab } = await live();
-  await type(field('Target'), '1');
+  const { button, field, pass, press, lab } = await live();
+  await click(button('Other goals'));
+  await type(field('Split votes'), '1');
   await pass(500);
   expect(card()).toMatch(/Missed in simulation.*Use 150–700 ms and measure/);
-  await type(field('Target'), '');
+  await type(field('Split votes'), '');
   await pass(500);
   expect(card()).toContain('Compare with 150–500 ms');
   expect((await lab.preferences()).target).toBeNull();
-  await type(field('Target'), '1');
+  await type(field('Split votes'), '1');
+  await click(button('Other goals'));
   await press('u');
   await pass(100);
   expect(lastCall('measure')).toMatchObject({ fast: true, target: { rate: 0.01, splits: 0, trials: 0 } });
@@ -146,7 +149,7 @@ async function withTarget(target, settings, runs: ReturnType<typeof storedRun>[]
 }
 
 it.each([
-  [1, 1000, /0\.10% ?Measured.*Target 1%: Met.*Real nodes confirm the prediction/],
+  [1, 1000, /0\.10% ?Measured.*Goal 1%: Met.*Real nodes confirm the prediction/],
   [1, 100, /1\.0% ?Measured.*Not yet decided.*Measure until decided/],
   [30, 1000, /3\.0% ?Measured.*Missed.*split more votes than the predicted/],
 ])('a stored target judges %i split votes in %i trials', async (splits, trials, expected) => {
@@ -167,7 +170,7 @@ it('a target that adds seconds of downtime shows that cost, and is not the main 
     /Recommended: 150–450 ms.*below 1% split votes takes 150–8000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\./,
   );
   expect(button('Compare with 150–450 ms').className).toContain('primary');
-  await click(button('Use 150–8000 ms for the target'));
+  await click(button('Use 150–8000 ms for that goal'));
   await pass(100);
   expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(8000);
 });
@@ -209,8 +212,10 @@ it('a late answer for earlier settings is not shown, and the key waits for the r
   const waiting: (() => void)[] = [];
   const slow = (request) =>
     new Promise<void>((resolve) => waiting.push(resolve)).then(() => recommend(request));
-  const { field, press, pass } = await live({}, [], { recommend: slow });
-  await type(field('Target'), '1');
+  const { button, field, press, pass } = await live({}, [], { recommend: slow });
+  await click(button('Other goals'));
+  await type(field('Split votes'), '1');
+  await click(button('Other goals'));
   waiting.shift()!();
   await pass(100);
   await press('u');
@@ -463,7 +468,7 @@ it.each([
   const line = [...document.querySelectorAll('p')].find((one) =>
     one.textContent.includes('This machine adds'),
   )!;
-  expect(line.closest('details') === null).toBe(isOutside);
+  expect(line.closest('.details') === null).toBe(isOutside);
 });
 
 it.each([

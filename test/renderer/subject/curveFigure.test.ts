@@ -12,7 +12,7 @@ import { usualSettings } from '../../../src/shared/systems/measured';
 const range = (maxMs, minMs = 150) => ({ minMs, maxMs, heartbeatMs: 75 });
 async function figureAt(maxMs) {
   const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs };
-  const line = await predictCurve({ settings, target: null, untilMs: 1000 });
+  const line = await predictCurve({ settings, untilMs: 1000 });
   const marks = { current: range(maxMs), recommended: range(500), target: null };
   const colourOf = (timeouts) => (timeouts.maxMs === 500 ? 'node3' : 'accent');
   return curveFigure({
@@ -110,7 +110,7 @@ it.each([
   'on a LAN, the split votes of sketch %# and of its full curve only fall, through the table’s figures',
   async (settings, system, axis) => {
     for (const isSketch of [true, false]) {
-      const line = await predictCurve({ settings, system, target: null, untilMs: 2000, isSketch });
+      const line = await predictCurve({ settings, system, untilMs: 2000, isSketch });
       const own = line.find((one) => axis.of(one) === 1000);
       const { rates, p99s } = drawn(line, own, axis);
       expect(rates).toEqual(rates.toSorted((a, b) => b.y - a.y));

@@ -59,7 +59,8 @@ it('the histogram, the CSV and the report have the measured rows of the table', 
   const spread = { ...plain.spread, trials: 1000, steps: [{ x: 200, y: 1 }] };
   const open = await live([plain, preVote, seven].map((run) => ({ ...run, spread })));
   expect(textOf('[aria-label="Downtime"] .key')).toContain('2 other rows of the table');
-  await click(open.button('Enlarge Downtime'));
+  await click(open.button('Options for Downtime'));
+  await click(open.button(/^Enlarge$/));
   expect(textOf('[aria-label="Downtime"] .key')).toMatch(/5 nodes, PreVote, measured.*7 nodes, measured/);
   await open.press('Escape');
   const rows = await useTableStore().obtainRows();

@@ -20,7 +20,7 @@ const answering =
   (request) =>
     Promise.resolve().then(() =>
       cached(known, JSON.stringify(request), () =>
-        answer(clusterQuestion(describeCluster(request.settings), request.target)),
+        answer(clusterQuestion(describeCluster(request.settings), request.goals)),
       ),
     );
 const [recommend, whatHelps] = [answering(recommendRange), answering(calculate)];
@@ -47,7 +47,7 @@ const rows = () =>
 it('each offered change is a predicted row, one click makes it current, and Undo returns', async () => {
   const open = await live(LAN);
   expect(verdict()).toBe(
-    'Keep 150–300 ms No other range is clearly better. PreVote (one more round trip) and 5 nodes (two more servers) would help.',
+    'Keep 150–300 ms No other range is clearly better. PreVote (one more round trip) and 5 nodes (two more servers) would help. To fail over faster, set a downtime goal.',
   );
   expect(rows()).toEqual([
     expect.stringMatching(/^150–300 ms, no PreVote current ?\d\.\d%.*predicted$/),

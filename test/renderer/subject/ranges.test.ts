@@ -23,7 +23,7 @@ function recommend(request) {
   if (!recommendations.has(key))
     recommendations.set(
       key,
-      recommendRange(clusterQuestion(describeCluster(request.settings), request.target)),
+      recommendRange(clusterQuestion(describeCluster(request.settings), request.goals)),
     );
   return Promise.resolve(recommendations.get(key));
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { stabilityOf } from '../../../src/lab/predict/choice/stability';
 import { DEFAULT_OPTIONS } from '../../../src/renderer/state/measurement/options';
 import { comparisonOf, offerOf } from '../../../src/renderer/state/subject/offer';
@@ -26,7 +27,7 @@ function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
   return {
     current: upTo(currentMs),
     kind: 'leader-crash',
-    target: null,
+    goals: USUAL_GOALS,
     recommendation: { settings, outlook, forTarget: null, warnings: [], trade: '', reason: null },
     isPending: false,
     recommended: settings,
@@ -150,7 +151,7 @@ it('a range keeps its colour while others come and go', () => {
 it('Use applies a predicted design as its row shows it, with the PreVote that the advisor added', () => {
   const current = { electionTimeoutMinMs: 10, electionTimeoutMaxMs: 18, heartbeatMs: 2, preVote: false };
   const advised = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1900, heartbeatMs: 100, preVote: true };
-  const judgement = { step: 'use', verdict: null, advised, compared: [] };
+  const judgement = { step: 'use', verdict: null, advised, compared: [], judged: [] };
   const [own, other] = [current, advised].map((timing) => ({ ...FIRST_SETTINGS, ...timing }));
   const rows = tableRows({
     current: own,

@@ -31,7 +31,7 @@ async function edited() {
 }
 
 describe('Ctrl+Z', () => {
-  it.each(['Runs', 'Enlarge Terms and commits'])(
+  it.each(['Runs', 'Enlarge the ring'])(
     'leaves the settings alone after “%s”, but presses a toast’s Undo',
     async (name) => {
       const { button, text } = await edited();

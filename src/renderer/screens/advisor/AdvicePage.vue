@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import type { Block, Parts } from '../../../shared/blocks/blocks';
 import type { Advice } from '../../../shared/predict/advice';
+import { systemFigures } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
@@ -21,6 +22,14 @@ const props = defineProps<{
 const advisor = useAdvisorStore();
 
 const leadAt = computed(() => props.verdict.findIndex(({ kind }) => kind === 'lead'));
+/** The inputs behind each plot of the trade-off. */
+const remarks = computed((): [string, string] => {
+  const { advice } = props;
+  const point = advisor.tradeOff?.line.at(-1);
+  const figures = 'verdict' in advice && point ? systemFigures(advice, { ...advice.advised, point }) : [];
+  const basisOf = (name: string): string => figures.find((figure) => figure.name === name)?.basis ?? '';
+  return [basisOf('spuriousPerDay'), basisOf('p99DowntimeMs')];
+});
 const hasTimeouts = computed(
   () => !('system' in props.advice) || SYSTEMS[props.advice.system].needs !== null,
 );
@@ -40,7 +49,8 @@ const hasTimeouts = computed(
         v-if="advisor.tradeOff !== null"
         class="full-row trade-off"
         :inert="advisor.stale"
-        :advice="advice"
+        :request="advice.request"
+        :remarks="remarks"
         :trade-off="advisor.tradeOff"
       />
       <p v-else class="card full-row trade-off soft empty-state">

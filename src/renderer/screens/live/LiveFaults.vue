@@ -10,11 +10,10 @@ import { participationOf } from '../../widgets/measurement/participation';
 import { sitesOf } from '../../widgets/ring/sites';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
-import FailuresMenu from './FailuresMenu.vue';
 import { faultsAsSentence, namedFailures } from './faultSentence';
 import { useTrouble } from './useTrouble';
 
-/** The menu of named failures, the live cluster's faults or other trouble, and the buttons that undo them. */
+/** The live cluster's faults or other trouble, and the buttons that undo them. */
 const lab = useLabStore();
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
@@ -52,9 +51,6 @@ function repairDisks(): void {
     class="box small"
     :class="{ faulty: tuning.faults !== null || trouble !== null, paused: lab.viewPaused }"
   >
-    <div class="menu-place">
-      <FailuresMenu v-if="trouble === null" :compact="tuning.faults !== null" />
-    </div>
     <div class="faults" role="group" aria-label="Faults of the live cluster">
       <template v-if="trouble !== null">
         <p class="space" role="status" tabindex="0"><strong>{{ trouble }}</strong></p>
@@ -98,7 +94,7 @@ function repairDisks(): void {
   gap: 6px;
   height: 36px;
   margin: 2px 7px 0;
-  padding: 2px 5px 2px 3px;
+  padding: 2px 5px 2px 8px;
   border-radius: 7px;
   line-height: 1.3;
   container: faults / inline-size;
@@ -117,18 +113,6 @@ function repairDisks(): void {
   :deep(kbd) {
     display: none;
   }
-}
-
-/* The menu's place has the width of its icon, so that the faults never move. Without faults, its label lies over them. */
-.menu-place {
-  position: relative;
-  display: flex;
-  flex: none;
-  width: 21px;
-}
-
-.menu-place :deep(button) {
-  flex: none;
 }
 
 p {

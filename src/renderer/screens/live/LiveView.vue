@@ -3,6 +3,7 @@ import { computed, ref, useTemplateRef } from 'vue';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { isCovered, isTyping } from '../../actions/shortcuts';
+import { useActions } from '../../actions/useActions';
 import { share } from '../../basics/share';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
@@ -14,12 +15,12 @@ import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
 import ComparisonCard from '../../widgets/tuning/ComparisonCard.vue';
 import ControlPanel from '../../widgets/tuning/ControlPanel.vue';
+import ActionItem from '../../widgets/ui/ActionItem.vue';
 import { useSize, useWindowHeight } from '../../widgets/ui/useSize';
 import { useViewStore } from '../../state/view/viewStore';
 import { useLabStore } from '../../state/cluster/labStore';
 import LiveDowntime from './LiveDowntime.vue';
 import LiveFaults from './LiveFaults.vue';
-import LowerRowSwitch from './LowerRowSwitch.vue';
 import NoCluster from './NoCluster.vue';
 import PanelResizer from './PanelResizer.vue';
 import ScenarioNotice from './ScenarioNotice.vue';
@@ -29,6 +30,7 @@ const view = useViewStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
 const tuning = useTuningStore();
+const { toggleLogs } = useActions();
 
 const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
@@ -39,12 +41,11 @@ const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
 const windowPx = useWindowHeight();
-const areDetailsOpen = ref(false);
 const addedToResultPx = computed(
   () =>
     (tuning.settings.places ? COLUMN_PX.sites : 0) +
-    (measurement.target === null ? 0 : COLUMN_PX.target) +
-    (areDetailsOpen.value || !panels.value.elects ? COLUMN_PX.details : 0),
+    (measurement.goals.splitVotes === null ? 0 : COLUMN_PX.target) +
+    (panels.value.elects ? 0 : COLUMN_PX.details),
 );
 const isShort = computed(() => windowPx.value < COLUMN_PX.least + addedToResultPx.value);
 const isRingEnlarged = ref(false);
@@ -85,7 +86,7 @@ const style = computed(() =>
     <ScenarioNotice v-if="panels.scenario !== null" :name="panels.scenario" />
     <div v-else class="side">
       <ControlPanel class="settings" />
-      <AnswerCard v-if="panels.elects" v-model:unfolded="areDetailsOpen" class="result" />
+      <AnswerCard v-if="panels.elects" class="result" />
       <KindCard v-else-if="subject.run !== null" class="result" :run="subject.run" />
       <LiveDowntime class="histogram" />
     </div>
@@ -108,11 +109,18 @@ const style = computed(() =>
     />
     <div ref="lower" class="lower">
       <div v-if="view.lowerRow === 'logs'" class="log-row">
-        <LowerRowSwitch class="upright" />
+        <button
+          type="button"
+          class="button small-button upright"
+          :title="toggleLogs.about"
+          @click="toggleLogs.run()"
+        >
+          Show charts <kbd aria-hidden="true">L</kbd>
+        </button>
         <LogsCard />
       </div>
       <TermsAndCommits v-else :projected="isRingEnlarged" :class="{ card: isRingEnlarged }"
-        ><template #tools><LowerRowSwitch /></template
+        ><template #menu><ActionItem :action="toggleLogs" /></template
       ></TermsAndCommits>
     </div>
   </div>

@@ -219,7 +219,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     const message = [
       originOf(timing) ?? [],
       'The live cluster now has the Advisor’s timing and environment.',
-      triedRemarks(before, after, request, measure.target),
+      triedRemarks(before, after, request, measure.goals.splitVotes),
     ];
     return (await applying.applyUndoably(message.flat().join(' '), after)) ? after : null;
   }

@@ -77,7 +77,7 @@ export function useAdvisorInputs() {
   /** Live's split-vote target while it stands in for a goal that the user has not stated here; otherwise null. */
   const liveTarget = computed(() =>
     ownForm.value === null && isOwn.value && !statedGoals.value.includes('splitVotes')
-      ? measurement.target
+      ? measurement.goals.splitVotes
       : null,
   );
   const goalsWith = (target: number | null): { goal: AdviceGoal; statedGoals: FailoverGoal[] } =>
@@ -138,7 +138,7 @@ export function useAdvisorInputs() {
   function copyLive(): void {
     const copied = `Copied the live cluster’s ${isOwn.value ? 'settings' : 'nodes, network, disk and stalls'}.`;
     undoably([copied, ...departures.value].join(' '), () => {
-      if (isOwn.value) setOwn(withLiveSettings(form.value, tuning.wanted), measurement.target);
+      if (isOwn.value) setOwn(withLiveSettings(form.value, tuning.wanted), measurement.goals.splitVotes);
       else setOwn(withLiveMachines(withLiveNetwork(form.value, tuning.wanted), tuning.wanted), null);
     });
   }

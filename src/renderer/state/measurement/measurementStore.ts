@@ -6,6 +6,7 @@ import type { RangeComparison } from '../../../shared/contract/calls';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { withFastMode } from '../../../shared/migrations/settings';
+import { USUAL_GOALS, type Goals } from '../../../shared/predict/goals';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
@@ -31,9 +32,16 @@ export const useMeasurementStore = defineStore('measurement', () => {
   const known = shallowRef<Measurements>(NO_MEASUREMENTS);
   const options = reactive<MeasurementOptions>({ ...DEFAULT_OPTIONS });
   const starting = ref(false);
-  /** The highest acceptable split-vote rate, 0 to 1; null until the user states one. */
-  const target = ref<number | null>(null);
+  const target = ref(USUAL_GOALS.splitVotes);
+  const { splitVotes: _splitVotes, ...usualGoals } = USUAL_GOALS;
+  const otherGoals = shallowRef(usualGoals);
   usePreferencesStore().bind('target', target);
+  usePreferencesStore().bind('goals', otherGoals);
+  /** The goals by which Live judges designs. `setGoals` of the tuning store changes them as an undo step. */
+  const goals = computed<Goals>({
+    get: () => ({ ...otherGoals.value, splitVotes: target.value }),
+    set: ({ splitVotes, ...others }) => ([target.value, otherGoals.value] = [splitVotes, others]),
+  });
   usePreferencesStore().bind(
     'measurement',
     computed<NonNullable<WindowPreferences['measurement']>>({
@@ -152,7 +160,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
 
   return {
     options,
-    target,
+    goals,
     current,
     runs,
     compared,

@@ -57,7 +57,8 @@ export const useAnswerStore = defineStore('answer', () => {
   function answerOf(pool: Pool | null, predicted: Predicted): Answer | null {
     const judged = (splitVotes: Proportion) => ({
       splitVotes,
-      verdict: measurement.target === null ? null : verdictOn(splitVotes, measurement.target),
+      verdict:
+        measurement.goals.splitVotes === null ? null : verdictOn(splitVotes, measurement.goals.splitVotes),
     });
     if (pool !== null) {
       const { splitVoteRate, downtimeMs } = pool.summary;
@@ -101,7 +102,9 @@ export const useAnswerStore = defineStore('answer', () => {
 
   /** Whether more trials would add nothing: the target is decided, or without one the rate is precise. */
   const isEnough = (counts: Proportion): boolean =>
-    measurement.target === null ? isConfirmed(counts) : verdictOn(counts, measurement.target) !== 'undecided';
+    measurement.goals.splitVotes === null
+      ? isConfirmed(counts)
+      : verdictOn(counts, measurement.goals.splitVotes) !== 'undecided';
   const isSettled = computed(() => {
     const pool = withTrials(subject.healthy);
     return pool !== null && isEnough(pool.summary.splitVoteRate);
@@ -142,7 +145,7 @@ export const useAnswerStore = defineStore('answer', () => {
    * Measures the tuning panel's range until the target is decided or the rate precise, unless earlier trials suffice.
    */
   async function settle(): Promise<void> {
-    const { target } = measurement;
+    const { splitVotes: target } = measurement.goals;
     const options = asMeasured(measurement.options, tuning.system);
     const earlier = subject.continued;
     const counts = earlier?.summary.splitVoteRate;

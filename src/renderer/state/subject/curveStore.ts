@@ -19,6 +19,7 @@ import { asMeasured, unfit, whyNoSurvival } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { useToastStore } from '../view/toastStore';
+import { useViewStore } from '../view/viewStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { useImprovementStore } from './improvementStore';
 import { useRangesStore } from './rangesStore';
@@ -55,6 +56,7 @@ export const useCurveStore = defineStore('curve', () => {
   const sweeps = useSweepStore();
   const applying = useApplying();
   const toasts = useToastStore();
+  const view = useViewStore();
 
   /** The timeout that the tuning curve varies, or null if the system has none to vary. */
   const axis = computed(() => {
@@ -88,13 +90,14 @@ export const useCurveStore = defineStore('curve', () => {
   const untilMs = computed(() => (axis.value === MAXIMUM ? endMs.value : current.value.minMs));
   const useLine = (isSketch: boolean, isTurn?: () => boolean) =>
     useLabAnswer(
-      () => ({ target: measurement.target, untilMs: untilMs.value, isSketch }),
+      () => ({ goals: measurement.goals, untilMs: untilMs.value, isSketch }),
       ({ settings, system }, details) => lab.lab().predictCurve({ settings, system, ...details }),
       () => whyNoCurve.value,
       isTurn,
     );
-  const sketch = useLine(true);
-  const predicted = useLine(false, () => table.isComplete && improvements.isComplete);
+  const isShown = (): boolean => view.designView === 'width';
+  const sketch = useLine(true, isShown);
+  const predicted = useLine(false, () => isShown() && table.isComplete && improvements.isComplete);
   /** The predicted samples, which have the recommended minimum and heartbeat. They stay while only timeouts change. */
   const line = computed<CurveLine>(
     (last = []) =>
@@ -139,7 +142,7 @@ export const useCurveStore = defineStore('curve', () => {
     if (sweeps.running) return 'A sweep is running. Wait for it to finish, or stop it.';
     const unpredicted =
       predicted.current.value === null
-        ? (predicted.whyNone.value ?? 'The curve is not predicted yet: open Live and wait for it.')
+        ? (predicted.whyNone.value ?? 'The curve is not predicted yet: open Width on Live, and wait for it.')
         : 'These settings have no curve: shorten the heartbeat.';
     return (
       applying.blocked() ??

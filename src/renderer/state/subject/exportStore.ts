@@ -14,12 +14,14 @@ import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
 import type { SweepExportKind } from '../../../shared/sweep/sweepData';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSaving } from '../export/saving';
+import { useMeasurementStore } from '../measurement/measurementStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useComparisonStore } from '../runs/comparisonStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import type { Source } from '../../../shared/figures/plot';
+import type { Goals } from '../../../shared/predict/goals';
 import { givenNameOf } from '../../../shared/results/runs/title';
 import { testedOnLive } from '../../../shared/pools/setup';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -64,6 +66,7 @@ export const useExportStore = defineStore('export', () => {
   const view = useViewStore();
   const subject = useSubjectStore();
   const tuning = useTuningStore();
+  const measurement = useMeasurementStore();
   const table = useTableStore();
   const comparison = useComparisonStore();
   const watched = useWatchStore();
@@ -97,12 +100,16 @@ export const useExportStore = defineStore('export', () => {
     title: string,
     rows: readonly RangeRow[],
     completeRows = () => Promise.resolve(rows),
+    goals?: Goals,
   ): Export[] {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
     if (parts.length === 0) return [];
     const saveRows = () => {
       const clusters = resultsInName(rows.flatMap(({ measured }) => measured ?? []));
-      saveTable(`${title} ${clusters}`, completeRows().then(rangesTable));
+      saveTable(
+        `${title} ${clusters}`,
+        completeRows().then((complete) => rangesTable(complete, goals)),
+      );
     };
     const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
     return [
@@ -179,6 +186,7 @@ export const useExportStore = defineStore('export', () => {
       baseline: baseline.id,
       trials: 'all' as const,
       pooled: ofRuns.map(({ parts }) => parts.map(({ id }) => id)),
+      goals: measurement.goals,
     };
     const about =
       ofRuns.length === measured.length
@@ -187,7 +195,9 @@ export const useExportStore = defineStore('export', () => {
     return [{ ...REPORT, about, save: () => saveOffer((api) => api.exportComparison(request)) }];
   });
   const ofLiveRanges = computed(() =>
-    view.screen === 'live' ? [...ofRanges('ranges', table.rows, table.obtainRows), ...liveReport.value] : [],
+    view.screen === 'live'
+      ? [...ofRanges('ranges', table.rows, table.obtainRows, measurement.goals), ...liveReport.value]
+      : [],
   );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0

@@ -45,8 +45,9 @@ export const useForecastStore = defineStore('forecasts', () => {
         (range) => setupOfRange(range) ?? [],
       );
     },
-    keyOf: setupKey,
-    ask: ({ settings, system, own }) => lab.lab().forecast({ settings, system, faults: own }),
+    keyOf: (setup) => `${setupKey(setup)} ${measurement.goals.p99DowntimeMs !== null}`,
+    ask: ({ settings, system, own }) =>
+      lab.lab().forecast({ settings, system, faults: own, goals: measurement.goals }),
     // The verdict and the first curves come before the bad day, which can take seconds.
     mayAsk: () => maySimulate.value && recommendation.isComplete,
   });
@@ -64,7 +65,7 @@ export const useForecastStore = defineStore('forecasts', () => {
       recent !== null && tuning.system === undefined && sameDesign(recent.settings, settings)
         ? recent.outlook
         : improvements.offers.find((offer) => sameDesign(offer.settings, settings))?.recommended.outlook;
-    return usual && { usual, badDay: null };
+    return usual && { usual, badDay: null, forGoal: usual.forGoal };
   }
 
   function forecastOf(range: ClusterSettings | Pool): Forecast | undefined {

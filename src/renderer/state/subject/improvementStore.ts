@@ -29,8 +29,8 @@ export const useImprovementStore = defineStore('improvement', () => {
   }
 
   const answer = useLabAnswer(
-    () => measurement.target,
-    ({ settings }, target) => lab.lab().whatHelps({ settings, target }),
+    () => measurement.goals,
+    ({ settings }, goals) => lab.lab().whatHelps({ settings, goals }),
     whyNone,
     () => recommendation.current !== null,
   );

@@ -49,7 +49,7 @@ export function offerOf(evidence: Evidence, { step, verdict, advised }: Judgemen
  * @param options from `asMeasured`
  */
 export function comparisonOf(
-  { current, pools, isOwn, target }: Evidence,
+  { current, pools, isOwn, goals }: Evidence,
   rivals: readonly ClusterSettings[],
   options: MeasurementOptions,
 ): RangeComparison {
@@ -68,5 +68,5 @@ export function comparisonOf(
     ...side,
     isMeasured: trials >= enough && fewest < enough,
   }));
-  return { ranges, crash: options.crash, ...modeOf(options), target };
+  return { ranges, crash: options.crash, ...modeOf(options), goals };
 }

@@ -90,8 +90,9 @@ export const useRangesStore = defineStore('ranges', () => {
         ...[...byUrgency.value.rivals, ...byUrgency.value.others].map(designOf),
         ...improvements.offers.map(({ settings }) => settings),
       ].map(setupWith),
-    keyOf: setupKey,
-    ask: ({ settings, system }) => lab.lab().stability({ ...settings, system }),
+    keyOf: (setup) => `${setupKey(setup)} ${measurement.goals.spuriousPerDay}`,
+    ask: ({ settings, system }) =>
+      lab.lab().stability({ cluster: { ...settings, system }, goals: measurement.goals }),
     mayAsk: () => lab.connection.kind === 'connected' && tuning.isKnown && !tuning.dragging,
   });
   const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(setupWith(settings));

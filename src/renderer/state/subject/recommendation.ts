@@ -1,23 +1,29 @@
-import { asSentence, rangeInWords } from '../../../shared/basics/format';
+import { asSentence, duration, rangeInWords } from '../../../shared/basics/format';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
 import type { VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import {
+  GOAL_NAMES,
+  goalsInForce,
+  meets,
   timeoutsOf,
+  valueOf,
   withTimeouts,
   type Outlook,
   type RangeAdvice,
+  type Recommendation,
   type Timeouts,
 } from '../../../shared/predict/advice';
-import { adviceEnvironmentOf } from '../../../shared/predict/adviceEnvironment';
-import { clusterQuestion } from '../../../shared/predict/adviceInputs';
+import { leaderInWords, settingInWords } from '../../../shared/predict/adviceFigures';
 import { JITTER } from '../../../shared/predict/caveatWords';
-import { describeCluster, withoutLoad } from '../../../shared/predict/description';
 import type { FailureCase } from '../../../shared/predict/failureCase';
 import { firstFixInWords } from '../../../shared/predict/firstFix';
+import { asRequested, type Goals } from '../../../shared/predict/goals';
+import { liveRequest } from '../../../shared/predict/liveRequest';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { isSameMinAndHeartbeat, isSameSetting } from '../../../shared/predict/sameSetting';
+import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
@@ -27,7 +33,8 @@ export interface LiveRecommendation {
   readonly settings: ClusterSettings;
   /** Predicted downtime, split votes and spurious elections with `settings`. */
   readonly outlook: Outlook;
-  /** Settings that would meet the split-vote target but cost too much downtime to be recommended; otherwise null. */
+  readonly meetsGoals: boolean;
+  /** Settings that would meet the goal for split votes but cost too much downtime to be recommended; otherwise null. */
   readonly forTarget: ClusterSettings | null;
   /** The width below which ranges are fragile. Infinity if all are that end below twice their minimum. */
   readonly fragileWidthMs: number;
@@ -35,6 +42,8 @@ export interface LiveRecommendation {
   readonly verdict: VerdictWords;
   /** Whether the verdict keeps the current range without a condition, so that its proviso is the usual one. */
   readonly isPlainKeep: boolean;
+  /** See `Recommendation`. */
+  readonly reachableGoalMs?: number | undefined;
   /** A sentence on the limits of the advice, or ''. */
   readonly proviso: string;
   readonly withoutTraits: WithoutTraits | null;
@@ -43,6 +52,8 @@ export interface LiveRecommendation {
    * other than `keep`. Null if there is none, or the verdict gives it.
    */
   readonly reason: string | null;
+  /** The whole advice for another system. Null for the built-in nodes, whose evidence takes longer. */
+  readonly ofSystem: SystemAdvice | null;
 }
 
 const ASSUMED: Readonly<Record<FailureCase['kind'], string>> = {
@@ -52,31 +63,60 @@ const ASSUMED: Readonly<Record<FailureCase['kind'], string>> = {
   'usual-day': '',
 };
 
-/** Requests a recommendation for the built-in nodes. @param target highest acceptable split-vote rate, or null */
 export async function builtInRecommendation(
   lab: Pick<LabApi, 'recommend'>,
   settings: ClusterSettings,
-  target: number | null,
+  goals: Goals,
 ): Promise<LiveRecommendation> {
-  const found = await lab.recommend({ settings, target });
+  const found = await lab.recommend({ settings, goals });
   const { current, recommended, forSplitLimit, warnings, why, hardship, withoutTraits, fragileWidthMs } =
     found;
   const { lead, proviso } = found.tradeParts;
   const settingsAt = (timeouts: Timeouts) => withTimeouts(settings, timeouts);
   const changesTiming = !isSameMinAndHeartbeat(recommended, current);
-  const needsReason = changesTiming || recommended.maxMs - recommended.minMs < fragileWidthMs;
+  const isPlainKeep = lead === `Keep ${rangeInWords(current)}`;
+  // A goal can call for a change that the first reason, on the minimum, does not explain.
+  const reasons = goals.p99DowntimeMs === null ? why.slice(0, 1) : why;
+  const isPlainlySlow = (current.outlook.p99DowntimeMs ?? 0) > (goals.p99DowntimeMs ?? Infinity);
+  const isLoweredForGoal = isPlainlySlow && recommended.minMs < current.minMs;
+  const needsReason =
+    (changesTiming && !isLoweredForGoal) || recommended.maxMs - recommended.minMs < fragileWidthMs;
   return {
     settings: settingsAt(recommended),
     outlook: recommended.outlook,
+    meetsGoals: recommended.feasible,
     forTarget: forSplitLimit && settingsAt(forSplitLimit),
     fragileWidthMs: fragileWidthMs < recommended.minMs ? fragileWidthMs : Infinity,
     warnings,
-    verdict: verdictOf(found),
-    isPlainKeep: lead === `Keep ${rangeInWords(current)}`,
-    proviso: hardship === null ? proviso : ASSUMED[hardship.kind],
+    verdict: verdictForGoal(found, goals),
+    isPlainKeep,
+    reachableGoalMs: found.reachableGoalMs,
+    proviso: hardship === null ? (isPlainKeep ? '' : proviso) : ASSUMED[hardship.kind],
     withoutTraits,
-    reason: needsReason && hardship === null ? (why[0] ?? null) : null,
+    reason: needsReason && hardship === null ? reasons.join(' ') || null : null,
+    ofSystem: null,
   };
+}
+
+/** Leads with the downtime goal, unless something else is the reason for the advice. */
+function verdictForGoal(advice: Recommendation, { p99DowntimeMs: limitMs }: Goals): VerdictWords {
+  const { current, recommended, firstFix, reachableGoalMs, tradeParts } = advice;
+  const { forGoal, survivesPauseMs } = recommended.outlook;
+  const usual = verdictOf(advice);
+  if (limitMs === null || forGoal === undefined || firstFix !== null) return usual;
+  const p99 = `a p99 of ${duration(forGoal.p99Ms)} ${leaderInWords(forGoal)}`;
+  if (reachableGoalMs !== undefined)
+    return {
+      headline: 'No range meets your goal',
+      why: `The nearest is ${settingInWords(recommended)}, with ${p99} (predicted).`,
+    };
+  if (!recommended.feasible) return usual;
+  const isForGoal = (valueOf(current.outlook, 'p99DowntimeMs') ?? Infinity) > limitMs;
+  const why =
+    isForGoal || (isSameSetting(recommended, current) && tradeParts.proviso === '')
+      ? `Meets your goal with ${p99} (predicted), if the leader never pauses for more than ${duration(survivesPauseMs)}.`
+      : `${usual.why} That meets your goal.`;
+  return { ...usual, why };
 }
 
 function verdictOf({
@@ -104,16 +144,13 @@ export async function systemRecommendation(
   lab: Pick<LabApi, 'advise'>,
   system: MeasuredSystem,
   settings: ClusterSettings,
-  target: number | null,
+  goals: Goals,
 ): Promise<LiveRecommendation> {
   const present = systemSetting(system, settings);
   if ('problem' in present) throw new Error(present.problem);
-  const cluster = withoutLoad(describeCluster({ ...settings, system }));
-  const { goal, statedGoals } = clusterQuestion(cluster, target);
-  const environment = adviceEnvironmentOf(cluster);
   // A system without timeout options has no configuration to read.
   const text = SYSTEMS[system].needs === null ? undefined : present.text;
-  const advice = await lab.advise({ goal, statedGoals, environment, system, present: text, seed: 1 });
+  const advice = await lab.advise({ ...liveRequest({ ...settings, system }, goals), present: text });
   if (!('verdict' in advice)) throw new Error('The advisor gave no verdict for this system.');
   const changes = advice.change.length > 0;
   const { setting, point } = changes ? advice.advised : advice.present;
@@ -124,6 +161,7 @@ export async function systemRecommendation(
       ? asSystemHasThem(system, { ...settings, electionTimeoutMinMs, heartbeatMs, preVote })
       : settings,
     outlook: point.outlook,
+    meetsGoals: point.feasible,
     forTarget: null,
     fragileWidthMs: 0,
     warnings: advice.givenUp === null ? [] : [advice.givenUp],
@@ -132,6 +170,7 @@ export async function systemRecommendation(
       why: `The advisor’s verdict for ${advice.description.name}${changes ? '' : ` (${setting.inShort})`}.`,
     },
     isPlainKeep: false,
+    ofSystem: advice,
     proviso: '',
     withoutTraits: null,
     // The later sentences quote the advisor's downtimes, which can assume another disk and load than the card's figure.
@@ -140,10 +179,8 @@ export async function systemRecommendation(
 }
 
 /** Returns a recommendation in the form in which it can be judged against measured ranges. */
-export function predictedRange(
-  { settings, outlook }: LiveRecommendation,
-  target: number | null,
-): JudgedRange {
+export function predictedRange({ settings, outlook }: LiveRecommendation, goals: Goals): JudgedRange {
+  const goal = goalsInForce(asRequested(goals));
   const exactly = (value: number) => ({ value, low: value, high: value });
   return {
     id: 'predicted',
@@ -154,6 +191,10 @@ export function predictedRange(
     risk: null,
     // A fragile range is recommended only if it is kept, and then takes part on its figures.
     isFragile: false,
-    lacksTarget: target !== null && outlook.splitVotes > target,
+    missed: GOAL_NAMES.filter(
+      (name) =>
+        name !== 'spuriousPerDay' && (goal[name] ?? Infinity) < Infinity && !meets(goal, name, outlook),
+    ),
+    downtimeGoalMs: goals.p99DowntimeMs ?? undefined,
   };
 }

@@ -13,11 +13,11 @@ export const useRecommendationStore = defineStore('recommendation', () => {
   const measurement = useMeasurementStore();
 
   return useLabAnswer(
-    () => measurement.target,
-    ({ settings, system }, target) =>
+    () => measurement.goals,
+    ({ settings, system }, goals) =>
       system === undefined
-        ? builtInRecommendation(lab.lab(), settings, target)
-        : systemRecommendation(lab.lab(), system, settings, target),
+        ? builtInRecommendation(lab.lab(), settings, goals)
+        : systemRecommendation(lab.lab(), system, settings, goals),
     () => (hasNodeTimeouts(tuning.healthy.settings) ? NO_RECOMMENDATION : null),
   );
 });

@@ -14,7 +14,7 @@ export interface TableContent {
   readonly isRunning: (pool: Pool | null) => boolean;
   /** The offered changes, each with a sentence on its gain and its cost. */
   readonly offers: readonly { readonly settings: ClusterSettings; readonly words: string }[];
-  readonly judgement: Pick<Judgement, 'compared' | 'verdict' | 'confirmedAgainst' | 'advised'>;
+  readonly judgement: Pick<Judgement, 'compared' | 'judged' | 'verdict' | 'confirmedAgainst' | 'advised'>;
 }
 
 /** The number of rows that the table shows without scrolling. */
@@ -47,6 +47,7 @@ export function tableRows({ current, pools, isRunning, offers, judgement }: Tabl
 
   return rows.map((row, at): TableRow => {
     const { id, measured: pool } = row;
+    const judged = judgement.judged.find((design) => design.id === id);
     const earlier = pool && joined.find((other) => isAlike(other, pool));
     return {
       ...row,
@@ -58,6 +59,7 @@ export function tableRows({ current, pools, isRunning, offers, judgement }: Tabl
       offer: offers.find(({ settings }) => isRowOf(row, settings))?.words,
       isConfirmed: judgement.confirmedAgainst !== undefined && id === verdict?.chosen.id,
       standing: standingIn(verdict, id),
+      meetsGoals: judged && judged.risk !== 'unstable' && judged.missed?.length === 0,
     };
   });
 }

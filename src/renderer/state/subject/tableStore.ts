@@ -40,7 +40,7 @@ export const useTableStore = defineStore('table', () => {
   const offers = computed(() => {
     const { recent } = recommendation;
     if (recent === null || measurement.options.kind !== 'leader-crash') return [];
-    const advised = { ...timeoutsOf(recent.settings), outlook: recent.outlook };
+    const advised = { ...timeoutsOf(recent.settings), outlook: recent.outlook, feasible: recent.meetsGoals };
     return improvements.offers.map((offer) => ({
       settings: offer.settings,
       words: improvementSentence(offer, advised),
@@ -89,6 +89,7 @@ export const useTableStore = defineStore('table', () => {
       stability: hasPanelSetup(row) ? ranges.stabilityOf(row.settings) : undefined,
       forecast: forecasts.forecastOf(rangeOf(row)),
       colour: colourOf(row.settings),
+      meetsGoals: row.meetsGoals ?? (row.isRecommended ? recommendation.recent?.meetsGoals : undefined),
     })),
   );
   /** The rows by their claim to be in view. */

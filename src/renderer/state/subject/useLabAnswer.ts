@@ -30,6 +30,17 @@ export function useMaySimulate(): ComputedRef<boolean> {
   );
 }
 
+/** Provides the words that stand in for a prediction until it arrives. */
+export function useWhyPending(): ComputedRef<string> {
+  const measurement = useMeasurementStore();
+  const sweeps = useSweepStore();
+  return computed(() =>
+    measurement.running || sweeps.measuring
+      ? 'The prediction follows when the measurement ends.'
+      : 'Predicting…',
+  );
+}
+
 /**
  * Provides a simulation result for the Live screen's settings without faults.
  *

@@ -15,6 +15,7 @@ import type { JudgedDesign } from '../../../shared/pools/hardwareWords';
 import { wayOf, type Pool } from '../../../shared/pools/pool';
 import { comparablePools, judgedRange, standingIn } from '../../../shared/pools/rangeRows';
 import type { Forecast } from '../../../shared/predict/forecast';
+import type { Goals } from '../../../shared/predict/goals';
 import type { Stability } from '../../../shared/predict/stability';
 import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { verdictOn } from '../../../shared/results/target';
@@ -25,8 +26,7 @@ import { predictedRange, type LiveRecommendation } from './recommendation';
 export interface Evidence {
   readonly current: ClusterSettings;
   readonly kind: ExperimentKind;
-  /** The highest acceptable split-vote rate, or null. */
-  readonly target: number | null;
+  readonly goals: Goals;
   /** The recommendation for the current design, or null if there is none or it is pending. */
   readonly recommendation: LiveRecommendation | null;
   readonly isPending: boolean;
@@ -55,6 +55,8 @@ export interface Judgement {
   readonly step: Step;
   /** The pools on the current hardware that can be compared with each other. */
   readonly compared: readonly Pool[];
+  /** The figures of `compared`, or none until all are known. */
+  readonly judged: readonly JudgedDesign[];
   /** The verdict of the measurements, or null while the prediction is shown instead. */
   readonly verdict: (RangesVerdict<JudgedDesign> & { readonly chosen: JudgedDesign }) | null;
   /** The design that ties with the recommended one, if the measurements confirm the latter. */
@@ -113,6 +115,7 @@ export function judge(evidence: Evidence): Judgement {
   return {
     step,
     compared,
+    judged,
     verdict,
     confirmedAgainst: doubted === undefined ? confirmed : undefined,
     overruling,
@@ -145,14 +148,14 @@ function verdictCovering(
 
 /** Returns the pools with their figures, or none until the stability of all is known. */
 function judgedDesigns(pools: readonly Pool[], evidence: Evidence): JudgedDesign[] {
-  const { current, stabilityOf, forecastOf, target } = evidence;
+  const { current, stabilityOf, forecastOf, goals } = evidence;
   const known = pools.flatMap((pool) => {
     const settings = designBeside(pool, current);
     const stability = stabilityOf(settings);
     if (stability === undefined) return [];
-    const predictedP99Ms = forecastOf(pool)?.usual?.p99DowntimeMs;
+    const { usual, forGoal } = forecastOf(pool) ?? {};
     return {
-      ...judgedRange(pool, { ...stability, predictedP99Ms }, target),
+      ...judgedRange(pool, { ...stability, predictedP99Ms: usual?.p99DowntimeMs, forGoal }, goals),
       settings,
       experiment: pool.experiment,
     };
@@ -175,23 +178,24 @@ function isCurrentMeasured({ current }: Evidence, known: Known): boolean {
 }
 
 function overrulingRange(
-  { current, recommendation, target }: Evidence,
+  { current, recommendation, goals }: Evidence,
   known: Known,
 ): JudgedDesign | undefined {
   if (recommendation === null || isMeasured(recommendation.settings, known)) return undefined;
-  const predicted = predictedRange(recommendation, target);
+  const predicted = predictedRange(recommendation, goals);
   return judgeRanges(known.judged.filter(({ settings }) => sameCurve(settings, current))).best.find((range) =>
     judgeRanges([predicted, range]).losers.some((loser) => loser.range === predicted),
   );
 }
 
 /** Whether the recommended range is predicted to meet a target that no measurement has decided yet. */
-function isTargetOpen({ current, recommendation, target }: Evidence, { judged, compared }: Known): boolean {
+function isTargetOpen({ current, recommendation, goals }: Evidence, { judged, compared }: Known): boolean {
+  const target = goals.splitVotes;
   if (target === null || recommendation === null || recommendation.outlook.splitVotes > target) return false;
   const onCurve = judged.filter(({ settings }) =>
     [current, recommendation.settings].some((one) => sameCurve(settings, one)),
   );
-  if (onCurve.some(({ lacksTarget, risk }) => !lacksTarget && risk === null)) return false;
+  if (onCurve.some(({ missed = [], risk }) => missed.length === 0 && risk === null)) return false;
   const counts = poolOf(recommendation.settings, compared)?.summary.splitVoteRate;
   return counts === undefined || verdictOn(counts, target) === 'undecided';
 }

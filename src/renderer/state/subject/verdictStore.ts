@@ -31,7 +31,7 @@ export const useVerdictStore = defineStore('verdict', () => {
   const evidence = computed((): Evidence => ({
     current: tuning.healthy.settings,
     kind: measurement.options.kind,
-    target: measurement.target,
+    goals: measurement.goals,
     recommendation: recommendation.current,
     isPending: recommendation.current === null && recommendation.whyNone === null,
     isLeaderless: prediction.whyNoLeader !== null,

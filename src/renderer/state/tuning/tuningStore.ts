@@ -4,6 +4,7 @@ import type { RangeComparison } from '../../../shared/contract/calls';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
+import { same } from '../../../shared/basics/same';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { machineSettingsOf } from '../../../shared/cluster/machineSettings';
 import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
@@ -22,6 +23,7 @@ import type { Experiment } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { restated } from '../../../shared/experiment/liveSettings';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
+import type { Goals } from '../../../shared/predict/goals';
 import { writeRateRemarks } from '../../../shared/predict/liveCluster';
 import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
@@ -164,6 +166,12 @@ export const useTuningStore = defineStore('tuning', () => {
 
   const change = (part: Retune): Promise<boolean> => commit({ ...entered.value, ...part });
 
+  function setGoals(goals: Goals): void {
+    if (same(goals, measurement.goals)) return;
+    steps.begin({ goals: measurement.goals });
+    measurement.goals = goals;
+  }
+
   /** Discards the changes that wait for a new cluster. */
   function keep(): void {
     steps.begin();
@@ -295,6 +303,7 @@ export const useTuningStore = defineStore('tuning', () => {
     drag,
     commit,
     change,
+    setGoals,
     undo: steps.undo,
     edit,
     isNew,

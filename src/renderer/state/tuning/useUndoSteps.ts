@@ -3,6 +3,7 @@ import { same } from '../../../shared/basics/same';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
 import { NO_FAULTS, sameSetup } from '../../../shared/pools/setup';
+import type { Goals } from '../../../shared/predict/goals';
 import { startable } from '../cluster/draft';
 import { useLabStore } from '../cluster/labStore';
 import { useReplacementStore } from '../cluster/replacementStore';
@@ -13,10 +14,11 @@ import type { PanelState, useEdits } from './useEdits';
 
 const MOST_STEPS = 30;
 
-/** The faults and measurement options that a change overwrites along with the settings. */
+/** The faults, goals and measurement options that a change overwrites along with the settings. */
 export interface Overwritten {
   /** The faults of the cluster that the change replaces. Undefined if that cluster keeps running. */
   readonly faults?: OwnConditions;
+  readonly goals?: Goals;
   readonly options?: Partial<MeasurementOptions>;
 }
 
@@ -85,7 +87,7 @@ export function useUndoSteps(edits: ReturnType<typeof useEdits>) {
     const step = last.value;
     if (blocked.value !== null) toasts.problem(blocked.value);
     if (blocked.value !== null || step === undefined) return;
-    const { faults, options } = step.overwritten;
+    const { faults, goals = measurement.goals, options } = step.overwritten;
     const at = steps.value.indexOf(step);
     steps.value = steps.value.slice(0, at);
     const isUndone =
@@ -93,8 +95,10 @@ export function useUndoSteps(edits: ReturnType<typeof useEdits>) {
         ? (await replacement.allow('Undoing this change starts a new cluster.')) &&
           (await edits.replace({ ...startable(step.settings), system: step.system }, faults))
         : await edits.returnTo(step);
-    if (isUndone) Object.assign(measurement.options, options);
-    else steps.value = steps.value.toSpliced(at, 0, step);
+    if (isUndone) {
+      Object.assign(measurement.options, options);
+      measurement.goals = goals;
+    } else steps.value = steps.value.toSpliced(at, 0, step);
   }
 
   return { last, blocked, begin, abandon, undo };
@@ -110,8 +114,10 @@ function sameState(a: PanelState, b: PanelState): boolean {
 }
 
 function hasEffect(step: Step, now: PanelState): boolean {
-  const { faults, options = {} } = step.overwritten;
-  return faults !== undefined || Object.keys(options).length > 0 || !sameState(step, now);
+  const { faults, goals, options = {} } = step.overwritten;
+  return (
+    faults !== undefined || goals !== undefined || Object.keys(options).length > 0 || !sameState(step, now)
+  );
 }
 
 /** Carries a change of membership over to earlier settings. A removal renumbers the sites and the ranges per node. */

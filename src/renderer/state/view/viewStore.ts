@@ -35,6 +35,8 @@ export type TermsMode = 'lanes' | 'lines';
 
 export type LowerRow = 'charts' | 'logs';
 
+export const DESIGN_VIEWS = ['width', 'minimum', 'failures'] as const;
+
 /** The name of Live's settings panel in `enlargedPanel`. */
 export const SETTINGS_PANEL = 'the settings';
 
@@ -63,6 +65,7 @@ export const useViewStore = defineStore('view', () => {
   const theme = ref<Theme>(THEMES.find((name) => name === remembered(THEME_KEY)) ?? 'system');
   const lowerRow = ref<LowerRow>(remembered(LOWER_ROW_KEY) === 'logs' ? 'logs' : 'charts');
   const moreSettingsOpen = ref(false);
+  const designView = ref<(typeof DESIGN_VIEWS)[number]>('width');
 
   watchEffect(() => {
     if (theme.value === 'system') delete document.documentElement.dataset['theme'];
@@ -87,6 +90,7 @@ export const useViewStore = defineStore('view', () => {
     eventsOpen,
     partitionOpen,
     moreSettingsOpen,
+    designView,
     programsOpen,
     enlargedPanel,
     legendShown,

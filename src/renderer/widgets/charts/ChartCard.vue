@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChartLine, Table2 } from '@lucide/vue';
+import { ChartLine, Maximize2, Table2 } from '@lucide/vue';
 import { computed, ref, shallowRef, toValue, watch } from 'vue';
 import { tableOf } from '../../../shared/figures/chartTable';
 import type { Chart, ChartTable, Figure } from '../../../shared/figures/plot';
@@ -57,8 +57,9 @@ watch(asTable, (isShown, _, onCleanup) => {
         <MenuItem :icon="asTable ? ChartLine : Table2" @select="asTable = !asTable">
           {{ asTable ? 'Show chart' : 'Show data' }}
         </MenuItem>
+        <MenuItem v-if="!nested && !enlarged" :icon="Maximize2" @select="enlarged = true">Enlarge</MenuItem>
       </ChartMenu>
-      <EnlargeButton v-if="!nested" v-model="enlarged" :panel="heading" />
+      <span v-if="!nested" v-show="enlarged"><EnlargeButton v-model="enlarged" :panel="heading" /></span>
     </header>
     <div v-show="!asTable" class="key">
       <slot name="key"><PlotKey v-if="shown" :plot="shown" /></slot>

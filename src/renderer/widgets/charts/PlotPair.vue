@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, useTemplateRef } from 'vue';
 import { scaleOf } from '../../../shared/figures/axis';
 import type { Plot } from '../../../shared/figures/plot';
+import { useSize } from '../ui/useSize';
 import PlotCanvas from './PlotCanvas.vue';
 
 /** Two plots with the same x axis, side by side. Pointing at either rules both, and shows the default slot as a label. */
@@ -11,10 +12,30 @@ const props = defineProps<{
   remarks?: readonly [string, string] | undefined;
   /** Returns the x value with figures that is nearest to the pointer's, or undefined if there is none. */
   snap: (x: number) => number | undefined;
-  titled: boolean;
+  /** Whether the plots give up the titles of their x axes where they are low. */
+  compact?: boolean;
 }>();
 defineEmits<{ choose: [x: number] }>();
 defineSlots<{ default(props: { x: number }): unknown }>();
+
+/** Lower plots give the room of their axis titles to the curves. */
+const TITLED_FROM_PX = 130;
+/** Plots this wide and below this height name the x axis in a heading instead. */
+const IN_HEADING_PX = { width: 520, height: 230 };
+const size = useSize(useTemplateRef<HTMLElement>('root'));
+const isAxisInHeading = computed(
+  () => props.compact && size.value.width >= IN_HEADING_PX.width && size.value.height < IN_HEADING_PX.height,
+);
+const isTitled = computed(
+  () => !props.compact || (!isAxisInHeading.value && size.value.height >= TITLED_FROM_PX),
+);
+/** The axis's name takes the first heading that has no remark. */
+const shownRemarks = computed(() => {
+  const all = props.remarks ?? ['', ''];
+  return isAxisInHeading.value
+    ? all.with(all.indexOf(''), `by ${props.plot.x.label.replace(/, ms$/, '')}`)
+    : all;
+});
 
 const pointer = shallowRef<{ readonly x: number; readonly panel: number } | null>(null);
 const pointed = computed(() => {
@@ -24,14 +45,14 @@ const pointed = computed(() => {
 </script>
 
 <template>
-  <div class="plots">
+  <div ref="root" class="plots">
     <div v-for="(panel, at) in [plot, plot.beneath]" :key="at" class="one">
-      <span class="small soft"
-        >{{ panel.y.label }} <span v-if="remarks" class="faint">· {{ remarks[at] }}</span></span
+      <span class="small soft truncate" :title="shownRemarks[at]"
+        >{{ panel.y.label }} <span v-if="shownRemarks[at]" class="faint">· {{ shownRemarks[at] }}</span></span
       >
       <PlotCanvas
         :plot="panel"
-        :titled="titled && 'x'"
+        :titled="isTitled && 'x'"
         @point="pointer = $event === null ? null : { x: $event, panel: at }"
         @choose="$emit('choose', $event)"
       >

@@ -1,27 +1,33 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { outlookInWords, pointsOf, tradeOffFigure } from '../../../shared/figures/tradeOffFigure';
-import type { Advice } from '../../../shared/predict/advice';
-import { adviceFigures, systemFigures } from '../../../shared/predict/adviceFigures';
-import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
+import type { ColourName } from '../../../shared/figures/look';
+import type { AdviceRequest, Timeouts } from '../../../shared/predict/advice';
 import type { TradeOff, TradePoint } from '../../../shared/predict/tradeOff';
 import ChartCard from '../charts/ChartCard.vue';
 import PlotKey from '../charts/PlotKey.vue';
 import PlotPair from '../charts/PlotPair.vue';
 
-const props = defineProps<{ advice: Advice | SystemAdvice; tradeOff: TradeOff }>();
+const props = defineProps<{
+  request: AdviceRequest;
+  tradeOff: TradeOff;
+  /** The inputs behind each plot. */
+  remarks?: readonly [string, string];
+  /** Returns a setting's colour in a table beside the chart, which then is the legend of the marked settings. */
+  colourOf?: (timeouts: Timeouts) => ColourName;
+  nested?: boolean;
+}>();
 
-const chart = computed(() => tradeOffFigure(props.tradeOff, props.advice.request));
-/** The inputs behind each plot. */
-const remarks = computed((): [string, string] => {
-  const { advice, tradeOff } = props;
-  const longest = tradeOff.line.at(-1) ?? tradeOff.current;
-  const figures =
-    'verdict' in advice
-      ? systemFigures(advice, { ...advice.advised, point: longest })
-      : adviceFigures(advice.request, longest);
-  const basisOf = (name: string): string => figures.find((figure) => figure.name === name)?.basis ?? '';
-  return [basisOf('spuriousPerDay'), basisOf('p99DowntimeMs')];
+const chart = computed(() => tradeOffFigure({ ...props.tradeOff, colourOf: props.colourOf }, props.request));
+const key = computed(() => {
+  const { description, height, x, y, layers } = chart.value;
+  return {
+    description,
+    height,
+    x,
+    y,
+    layers: layers.filter(({ kind }) => !props.colourOf || kind !== 'dots'),
+  };
 });
 
 function pointsNear(ms: number): TradePoint[] {
@@ -33,15 +39,15 @@ function pointsNear(ms: number): TradePoint[] {
 </script>
 
 <template>
-  <ChartCard :chart="chart" file-name="advice">
-    <template #reading><PlotKey :plot="chart" /></template>
-    <template #key><span></span></template>
+  <ChartCard :chart="chart" file-name="advice" :nested="nested">
+    <template #reading><PlotKey v-if="!nested" :plot="key" /></template>
+    <template #key><PlotKey v-if="nested" :plot="key" /><span v-else></span></template>
     <PlotPair
       v-slot="{ x }"
       :plot="chart"
       :remarks="remarks"
       :snap="(ms) => pointsNear(ms)[0]?.timeoutMs"
-      titled
+      :compact="nested"
     >
       <span v-for="(line, i) in pointsNear(x).flatMap(outlookInWords)" :key="i" class="line">{{ line }}</span>
     </PlotPair>

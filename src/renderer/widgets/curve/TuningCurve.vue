@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue';
+import { computed } from 'vue';
 import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
@@ -9,6 +9,7 @@ import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
 import { useTableStore } from '../../state/subject/tableStore';
+import { useWhyPending } from '../../state/subject/useLabAnswer';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import ChartCard from '../charts/ChartCard.vue';
 import PlotKey from '../charts/PlotKey.vue';
@@ -16,7 +17,6 @@ import PlotPair from '../charts/PlotPair.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
-import { useSize } from '../ui/useSize';
 import { curveFigure } from './curveFigure';
 
 const curve = useCurveStore();
@@ -25,15 +25,7 @@ const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
-
-/** Lower plots give the room of their axis titles to the curves. */
-const TITLED_FROM_PX = 130;
-/** Plots this wide and below this height name the x axis in their headings instead. */
-const IN_HEADING_PX = { width: 520, height: 230 };
-const size = useSize(useTemplateRef<HTMLElement>('plots'));
-const isAxisInHeading = computed(
-  () => size.value.width >= IN_HEADING_PX.width && size.value.height < IN_HEADING_PX.height,
-);
+const whyPending = useWhyPending();
 
 const axis = computed(() => curve.axis ?? MAXIMUM);
 const chart = computed(() => {
@@ -50,7 +42,7 @@ const chart = computed(() => {
     },
     ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
     colourOf: table.colourAt,
-    target: measurement.target,
+    target: measurement.goals.splitVotes,
     setup: tuning.healthy,
     about: `With ${inSeries(['no faults', ...held.value])}`,
   });
@@ -59,8 +51,8 @@ const chart = computed(() => {
 const held = computed(() => {
   const { minMs, heartbeatMs } = curve.timing;
   return [
-    ...(axis.value.hasOwnMaximum ? [`a minimum of ${minMs} ms`] : []),
-    ...(heartbeatMs === curve.current.heartbeatMs ? [] : [`a heartbeat of ${heartbeatMs} ms`]),
+    ...(axis.value.hasOwnMaximum ? [`minimum ${minMs} ms`] : []),
+    ...(heartbeatMs === curve.current.heartbeatMs ? [] : [`heartbeat ${heartbeatMs} ms`]),
   ];
 });
 
@@ -68,9 +60,7 @@ const empty = computed(() => {
   if (curve.axis === null) return curve.seriesBlocked ?? '';
   if (curve.line.some(({ p99Ms }) => p99Ms !== null)) return '';
   if (!curve.isPending) return curve.points.length > 0 ? '' : 'No curves without a recommended range.';
-  return measurement.running || sweeps.measuring
-    ? 'The curves follow when the measurement ends.'
-    : 'Predicting…';
+  return whyPending.value;
 });
 
 function sampleNear(ms: number): CurveSample | undefined {
@@ -106,17 +96,15 @@ const progress = computed(() => {
 
 <template>
   <ChartCard :chart="chart" :empty="empty" file-name="tuning-curve-chart" nested>
-    <template v-if="held.length > 0" #title>With {{ inSeries(held) }}</template>
-    <template #reading><PlotKey v-if="curve.axis !== null" :plot="key" /></template>
     <template #menu><ActionItem :action="actions.measureSeries" /></template>
-    <template #key><span></span></template>
-    <div v-show="curve.axis !== null" ref="plots" class="pair" :class="{ clickable: curve.line.length > 0 }">
+    <template #key><PlotKey v-if="curve.axis !== null && !empty" :plot="key" /></template>
+    <div v-show="curve.axis !== null" class="pair" :class="{ clickable: curve.line.length > 0 }">
       <PlotPair
         v-slot="{ x }"
         :plot="chart"
         :snap="snap"
-        :titled="!isAxisInHeading && size.height >= TITLED_FROM_PX"
-        :remarks="isAxisInHeading ? [`by ${axis.label}`, `by ${axis.label}`] : undefined"
+        :remarks="[held.join(', '), '']"
+        compact
         @choose="choose"
       >
         <template v-for="sample in [sampleNear(x) ?? []].flat()" :key="sample.maxMs">
@@ -135,19 +123,6 @@ const progress = computed(() => {
 </template>
 
 <style scoped>
-.chart :deep(h2) {
-  font-size: var(--size-small);
-  white-space: normal;
-}
-
-.chart :deep(.reading) {
-  flex-basis: max-content;
-}
-
-.chart :deep(ul) {
-  padding: 0;
-}
-
 .pair {
   position: absolute;
   inset: 0;

@@ -25,7 +25,7 @@ interface Curve {
   readonly current: Timeouts | null;
   readonly recommended: Timeouts | null;
   readonly colourOf: (timeouts: Timeouts) => ColourName;
-  /** Highest acceptable split-vote rate, or null if there is no target. */
+  /** The goal for the split-vote rate, or null. */
   readonly target: number | null;
   /** The cluster that the line is predicted for, with any timeouts. */
   readonly setup: Setup;
@@ -115,7 +115,7 @@ function ratePanel(curve: Curve): Plot {
   const points = target === null ? [] : [panel.x.min, panel.x.max].map((x) => ({ x, y: target }));
   const limit: Layer = {
     kind: 'line',
-    name: `target ${percentTick(target ?? 0)}`,
+    name: 'goal',
     points,
     colour: 'bad',
     width: 1.2,

@@ -160,11 +160,11 @@ function open(index: number): void {
         </template>
       </ul>
     </template>
-    <template #tools><slot name="tools" /></template>
     <template #menu>
       <p class="menu-label">{{ throughput.join(', ') }}</p>
       <MenuChoices v-model="view.termsMode" label="Terms" :options="TERMS_MODES" />
       <MenuChoices v-model="mode" label="Commits" :options="modes" />
+      <slot name="menu" />
     </template>
     <HistoryPlot :scene="scene" :shown-ms="moment.step?.atMs ?? null" @open="open" @read="reading = $event" />
     <template #footer>

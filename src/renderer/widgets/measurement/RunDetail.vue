@@ -56,7 +56,7 @@ keepLoaded(
     await lab.attempt(async (api) => {
       judged.value = {
         experiment,
-        stability: await api.stability({ ...setup.settings, system: setup.system }),
+        stability: await api.stability({ cluster: { ...setup.settings, system: setup.system } }),
       };
     });
   },

@@ -4,7 +4,6 @@ import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { Remark } from '../../../shared/cluster/remarks';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { jitterInShort } from '../../../shared/predict/caveatWords';
-import { TARGET_LIMITS } from '../../../shared/results/target';
 import { violationInWords } from '../../../shared/safety/safetyReport';
 import { capitalised, count, duration, interval, percent, plural, rangeInWords } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
@@ -17,7 +16,6 @@ import { useTableStore } from '../../state/subject/tableStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
-import NumberField from '../ui/NumberField.vue';
 import UiTip from '../ui/UiTip.vue';
 import {
   answerWarnings,
@@ -32,9 +30,6 @@ import SubjectLine from './SubjectLine.vue';
 import TargetVerdict from './TargetVerdict.vue';
 import WhoWins from './WhoWins.vue';
 
-/** Whether the user has opened the details. */
-const unfolded = defineModel<boolean>('unfolded', { default: false });
-
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
@@ -43,14 +38,8 @@ const answers = useAnswerStore();
 const table = useTableStore();
 const actions = useActions();
 
-/** The value from which the arrow keys step an empty Target field, %. */
-const FIRST_PERCENT = 1;
-/** The shares of more nodes than this stand among the details. */
+/** The shares of more nodes than this show only in the enlarged card. */
 const WINNERS_PER_LINE = 5;
-
-function setTarget(percent: number | null): void {
-  measurement.target = percent === null ? null : Number((percent / 100).toPrecision(12));
-}
 
 const enlarged = ref(false);
 const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
@@ -112,10 +101,6 @@ const remarks = computed((): Remark[] => {
     all.push({ level: 'note', brief: 'This machine may add split votes.', text: parts.value });
   return all;
 });
-
-function onToggle({ target }: Event): void {
-  if (target instanceof HTMLDetailsElement && !enlarged.value) unfolded.value = target.open;
-}
 </script>
 
 <template>
@@ -182,31 +167,13 @@ function onToggle({ target }: Event): void {
     </template>
     <RemarkLine v-model:enlarged="enlarged" :remarks="remarks" />
     <WhoWins v-if="hasWinners && areWinnersFew" :compact="!enlarged" />
-    <div class="last">
-      <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
-    </div>
-    <details class="fold" :open="enlarged || unfolded" @toggle="onToggle">
-      <summary>Details and target</summary>
-      <div class="target">
-        <NumberField
-          :model-value="measurement.target === null ? FIRST_PERCENT : 100 * measurement.target"
-          label="Target"
-          unit="%"
-          optional="none"
-          :empty="measurement.target === null"
-          :min="100 * TARGET_LIMITS.min"
-          :max="100 * TARGET_LIMITS.max"
-          :step="0.5"
-          :disabled="measurement.running"
-          tip="An optional limit on the split-vote rate. The range is then widened until half of this rate is predicted, which costs downtime. A verdict is wrong in at most 5% of measurements."
-          @enter="setTarget"
-        />
-      </div>
+    <ActionButton v-if="showsSplitVote" class="last" :action="actions.splitVoteTimeline" look="quiet" small />
+    <div v-show="enlarged" class="details">
       <WhoWins v-if="hasWinners && !areWinnersFew" />
       <SubjectLine />
       <p v-if="!arePartsNotable" class="soft small">{{ parts }}</p>
       <PredictionTable />
-    </details>
+    </div>
   </section>
 </template>
 
@@ -281,38 +248,11 @@ header :deep(.button) {
   color: var(--text-soft);
 }
 
-.last {
-  height: 0;
-  margin: 0 -8px calc(-1 * var(--line-gap)) 0;
-  text-align: right;
-}
-
-/* A narrow card has no room for the button beside the summary. */
-@media (width < 1240px) {
-  .last {
-    height: auto;
-    margin-left: -8px;
-    text-align: left;
-  }
-}
-
-.last :deep(.button) {
-  position: relative;
+.answer > :deep(.last) {
+  justify-self: start;
   height: 18px;
+  margin-left: -8px;
   color: var(--accent);
-  vertical-align: top;
-}
-
-.fold > summary {
-  padding-block: 1px;
-}
-
-.target {
-  display: grid;
-  grid-template-columns: auto 68px 1fr;
-  align-items: center;
-  gap: 8px;
-  margin: 4px 0;
 }
 
 .none {

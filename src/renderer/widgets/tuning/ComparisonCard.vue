@@ -12,19 +12,20 @@ import { ROWS_IN_VIEW } from '../../state/subject/tableRows';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
-import TuningCurve from '../curve/TuningCurve.vue';
 import MeasurementProgress from '../measurement/MeasurementProgress.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
+import { useSize } from '../ui/useSize';
+import DesignViews from './DesignViews.vue';
 import { partsOf } from './rangeParts';
 import RangeTable from './RangeTable.vue';
 import RemarkLine from './RemarkLine.vue';
 import TraitOffer from './TraitOffer.vue';
 import { useHeldHeight } from './useHeldHeight';
 import { useVerdictWords } from './useVerdictWords';
-import WhoWins from './WhoWins.vue';
+import WholeAnswer from './WholeAnswer.vue';
 
-/** The verdict on which design to use, the one main action, and the table and curves behind the verdict. */
+/** The verdict on which design to use, the one main action, and the table and views behind the verdict. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const ranges = useRangesStore();
@@ -33,7 +34,7 @@ const table = useTableStore();
 const subject = useSubjectStore();
 const exports = useExportStore();
 const actions = useActions();
-const { verdict, namesOffers, withoutTraits, warning, note } = useVerdictWords();
+const { verdict, invitesGoal, namesOffers, withoutTraits, warning, note } = useVerdictWords();
 const enlarged = ref(false);
 const heldHeight = useHeldHeight(useTemplateRef('words'), () => namesOffers.value && !enlarged.value);
 
@@ -44,7 +45,7 @@ const main = computed((): LabAction => {
   if (step !== 'export') return actions.useRecommended;
   return exports.hasComparison || tuning.faults !== null ? actions.exportRanges : actions.export;
 });
-const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
+const views = useTemplateRef('views');
 const heading = computed(() =>
   table.rows.every(({ settings }) => hasNodeTimeouts(settings)) ? 'other nodes' : 'range',
 );
@@ -54,15 +55,27 @@ const limit = computed(() =>
     : `takes up to ${duration(verdicts.limitMs, 'coarse')}`,
 );
 
-// Labels that wrap leave room for fewer rows, which can hide the current one.
+// Labels that wrap leave room for fewer rows. The advised row must be in view, and the current one as far as that allows.
 const frame = useTemplateRef<HTMLElement>('frame');
+const frameSize = useSize(frame);
+const keyRows = computed(() => [
+  table.rows.findIndex(({ isCurrent }) => isCurrent),
+  table.rows.findIndex(({ isRecommended }) => isRecommended),
+]);
 watch(
-  () => table.rows.findIndex(({ isCurrent }) => isCurrent),
+  () => [...keyRows.value, table.rows.length, frameSize.value.width].join(),
   () => {
-    const [box, row] = [frame.value, frame.value?.querySelector('tr.current')];
-    if (!box || !row) return;
-    const belowPx = row.getBoundingClientRect().bottom - box.getBoundingClientRect().bottom;
-    box.scrollTop = Math.max(0, box.scrollTop + belowPx);
+    const box = frame.value;
+    if (!box) return;
+    const rows = box.querySelectorAll<HTMLElement>('tbody tr');
+    box.scrollTop = 0;
+    for (const row of keyRows.value.flatMap((at) => rows[at] ?? [])) {
+      const [atTop, atBottom] = [
+        row.offsetTop - (rows[0]?.offsetTop ?? 0),
+        row.offsetTop + row.offsetHeight - box.clientHeight,
+      ];
+      box.scrollTop = Math.min(atTop, Math.max(box.scrollTop, atBottom));
+    }
   },
   { flush: 'post' },
 );
@@ -101,6 +114,10 @@ function ignoreSecondClick(event: MouseEvent): void {
           :enough="withoutTraits"
           @click.capture="ignoreSecondClick"
         />
+        <template v-if="invitesGoal">
+          To fail over faster,
+          <button type="button" class="link" @click="views?.focusGoal()">set a downtime goal</button>.
+        </template>
       </div>
     </header>
     <div
@@ -128,8 +145,8 @@ function ignoreSecondClick(event: MouseEvent): void {
       class="reason"
       :remarks="[{ level: 'note', brief: 'The reason for this advice', text: note }]"
     />
-    <WhoWins v-if="hasOwnRanges" class="winners" />
-    <TuningCurve v-else class="curve" />
+    <DesignViews ref="views" class="curve" />
+    <WholeAnswer v-if="enlarged" class="whole" />
   </section>
 </template>
 
@@ -194,6 +211,18 @@ header > :deep(.enlarge) {
   white-space: normal;
 }
 
+@media (width >= 1160px) {
+  .main:has(.long) {
+    width: max-content;
+    min-width: 196px;
+    max-width: 48%;
+  }
+
+  .main :deep(.button.long) {
+    padding-inline: 8px;
+  }
+}
+
 .main :deep(.words) {
   white-space: normal;
 }
@@ -230,12 +259,19 @@ header > :deep(.enlarge) {
   padding: 2px 2px 0;
 }
 
-.winners {
-  margin: 10px 4px;
+/* The whole answer stands beside the rest, and scrolls by itself. */
+.comparison.enlarged {
+  padding-right: 38%;
+}
+
+.whole {
+  position: absolute;
+  inset: 0 0 0 auto;
+  width: 37%;
 }
 
 /* Chart.js draws at the canvas's own size, so the curves are not magnified. */
-.comparison > .curve {
+.comparison > :is(.curve, .whole) {
   --zoom: 1;
 
   flex: 1 0 110px;

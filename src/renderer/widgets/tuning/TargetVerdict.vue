@@ -8,7 +8,7 @@ import { useRecommendationStore } from '../../state/subject/recommendationStore'
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** This component says whether the current range meets the user's split-vote target, if there is one. */
+/** This component says whether the current range meets the user's goal for split votes, if there is one. */
 const measurement = useMeasurementStore();
 const recommendation = useRecommendationStore();
 const tuning = useTuningStore();
@@ -31,7 +31,7 @@ const offer = computed(() => {
   if (recommendation.current === null || answers.blocked !== null) return null;
   const { forTarget } = recommendation.current;
   if (forTarget !== null && forTarget.electionTimeoutMaxMs !== tuning.settings.electionTimeoutMaxMs)
-    return { label: `Use ${rangeInWords(forTarget)} for the target`, settings: forTarget };
+    return { label: `Use ${rangeInWords(forTarget)} for that goal`, settings: forTarget };
   const isMainAction = verdicts.judgement.step === 'decideTarget' && answers.other === null;
   return verdict.value === 'missed' || answers.isSettled || isMainAction
     ? null
@@ -40,10 +40,10 @@ const offer = computed(() => {
 </script>
 
 <template>
-  <template v-if="measurement.target !== null">
+  <template v-if="measurement.goals.splitVotes !== null">
     <strong class="verdict" :class="[verdict, source]" role="status">
-      <component :is="VERDICTS[verdict].icon" :size="15" aria-hidden="true" />Target
-      {{ percentTick(measurement.target) }}{{ tuning.faults === null ? '' : ' without faults' }}:
+      <component :is="VERDICTS[verdict].icon" :size="15" aria-hidden="true" />Goal
+      {{ percentTick(measurement.goals.splitVotes) }}{{ tuning.faults === null ? '' : ' without faults' }}:
       {{ VERDICTS[verdict][source] }}
     </strong>
     <button

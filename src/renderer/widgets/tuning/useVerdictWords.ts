@@ -92,6 +92,15 @@ export function useVerdictWords() {
     };
   }
 
+  /** Names the change that meets a downtime goal which no range does, or else the goal that can be met. */
+  function wayToGoal(reachableMs: number): string {
+    const remedy = improvements.offers.find(({ recommended }) => recommended.feasible);
+    if (remedy === undefined || !improvements.isComplete)
+      return `That would meet a goal of ${reachableMs} ms.`;
+    const { action, price } = changeInWords(remedy.change);
+    return `${action} at ${rangeInWords(remedy.settings)} to meet it, for ${price}.`;
+  }
+
   /** @param isBrief whether another sentence follows, for which the usual ones after "Keep" make room */
   function byPrediction(isBrief: boolean): VerdictWords {
     const { current, whyNone } = recommendation;
@@ -111,7 +120,11 @@ export function useVerdictWords() {
       };
     }
     const { headline, why } = current.verdict;
+    if (current.reachableGoalMs !== undefined)
+      return { headline, why: `${why} ${wayToGoal(current.reachableGoalMs)}` };
     const confirmed = answers.other === null ? confirmation() : '';
+    if (measurement.goals.p99DowntimeMs !== null)
+      return { headline, why: [why, confirmed, current.proviso].filter(Boolean).join(' ') };
     if (!current.isPlainKeep || (!isBrief && openOffers.value === ''))
       return { headline, why: `${confirmed || why} ${current.proviso}`.trim() };
     const offers = isBrief ? '' : ` ${capitalised(openOffers.value)} would help.`;
@@ -185,10 +198,25 @@ export function useVerdictWords() {
       ? current
       : null;
   });
+  /** A verdict that no range meets the goal has given the gist of the warnings, so they stand among its reasons. */
+  const isWarningTold = computed(() => advised.value?.reachableGoalMs !== undefined);
+  const warnings = computed(() => advised.value?.warnings ?? []);
   const warning = computed(() =>
-    [...(advised.value?.warnings ?? []), tooFewInWords(table.rows)].join(' ').trim(),
+    [...(isWarningTold.value ? [] : warnings.value), tooFewInWords(table.rows)].join(' ').trim(),
   );
-  const note = computed(() => advised.value?.reason ?? '');
+  const note = computed(() =>
+    [...(isWarningTold.value ? warnings.value : []), advised.value?.reason ?? ''].join(' ').trim(),
+  );
+
+  /** Whether the verdict keeps the current design only because no downtime goal asks for shorter minimums. */
+  const invitesGoal = computed(
+    () =>
+      measurement.goals.p99DowntimeMs === null &&
+      verdicts.judgement.verdict === null &&
+      answers.other === null &&
+      advised.value?.verdict.headline === verdict.value.headline &&
+      advised.value.meetsGoals,
+  );
 
   const withoutTraits = computed(() =>
     measurement.running ? null : (verdicts.judgement.withoutTraits ?? advised.value?.withoutTraits ?? null),
@@ -196,7 +224,7 @@ export function useVerdictWords() {
 
   const namesOffers = computed(() => recommendation.current?.isPlainKeep === true && openOffers.value !== '');
 
-  return { verdict, namesOffers, withoutTraits, warning, note };
+  return { verdict, invitesGoal, namesOffers, withoutTraits, warning, note };
 }
 
 /** Says that a finished measurement of the current or the advised range is too small for a verdict; '' if none is. */
