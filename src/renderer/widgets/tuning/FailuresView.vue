@@ -41,7 +41,7 @@ const key = computed(() => {
   const outcomes = columns.value.flat();
   if (measurement.running && outcomes.includes(PENDING)) return 'Nothing is simulated during a measurement.';
   if (outcomes.every(({ text }) => text === NO_RESULT)) return outcomes[0]?.tip;
-  const worse = outcomes.some(({ text }) => text.endsWith('*')) ? ' *Some trials were worse.' : '';
+  const worse = outcomes.some(({ detail }) => detail) ? ' *Some trials were worse.' : '';
   return `Simulated. A time is the median downtime for clients.${worse}`;
 });
 
@@ -154,6 +154,10 @@ thead th:first-child {
 
 table .current {
   background: var(--accent-soft);
+}
+
+td :deep(small) {
+  margin-left: -0.3em;
 }
 
 button {

@@ -10,7 +10,8 @@ export function briefOutcome(summary: RunSummary): Value {
   const { text, tone, detail, tip } = whole;
   const outcome = asSentence(text.replace(/%$/, '% of the time'));
   return {
-    text: text.replace(/^recovers in |, out .*/, '') + (detail ? '*' : ''),
+    text: text.replace(/^recovers in |, out .*/, ''),
+    detail: detail ? '*' : '',
     tone,
     tip: [outcome, tip, detail && `Some trials were worse: ${detail}.`].filter(Boolean).join(' '),
   };
