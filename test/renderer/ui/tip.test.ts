@@ -87,3 +87,11 @@ it('a tooltip stays open while it is held, and keeps its element', async () => {
   expect(await shownAfter(0)).toEqual([]);
   expect(first.isConnected).toBe(true);
 });
+
+it('an open tooltip closes when its text is taken away', async () => {
+  const { props, first } = await buttons();
+  await send(first, 'pointermove');
+  expect(await shownAfter(DELAY_MS)).toEqual(['First']);
+  props.text = '';
+  expect(await shownAfter(DELAY_MS)).toEqual([]);
+});

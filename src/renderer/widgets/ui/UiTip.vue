@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { injectTooltipProviderContext, Slot, TooltipRoot, useForwardExpose } from 'reka-ui';
-import { nextTick, ref, useId, useTemplateRef } from 'vue';
+import { nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import TipContent from './TipContent.vue';
 
 /**
  * Tooltip for the single element in the slot. Reka UI's components are mounted on first use: with a `TooltipTrigger`
  * around each element, closed tooltips would be 40% of the Live screen's components.
  */
-defineProps<{
+const props = defineProps<{
   /** Tooltip text, or '' for no tooltip. */
   text: string;
   side?: 'top' | 'right' | 'bottom' | 'left';
@@ -36,6 +36,15 @@ function report(change: Change): void {
 function close(): void {
   if (isUsed.value) report('onClose');
 }
+
+// Without a text there are no listeners, so nothing else would close the tooltip.
+watch(
+  () => props.text === '',
+  () => {
+    isPointedAt = false;
+    close();
+  },
+);
 
 const listeners = {
   pointermove({ pointerType }: PointerEvent) {
