@@ -94,18 +94,21 @@ describe('typed text', () => {
   });
 
   it.each([
-    ['to', '600', { electionTimeoutMaxMs: 600 }],
-    ['Nodes', '4', { nodes: 4 }],
-  ])('in “%s” is what Cluster > Measure measures, unless it is invalid', async (label, text, cluster) => {
-    const window = await DesktopWindow.forTest(folder);
-    await window.leader();
-    await window.page.getByRole('textbox', { name: label, exact: true }).fill('many');
-    await window.chooseInMenu('measure');
-    await window.field('Messages').getByText(`“many” is not valid for “${label}”.`).waitFor();
-    await window.page.getByRole('textbox', { name: label, exact: true }).fill(text);
-    await window.chooseInMenu('measure');
-    await expect.poll(() => listRuns(folder.runs)).toMatchObject([{ experiment: { cluster } }]);
-  });
+    ['to', 'Maximum timeout', '600', { electionTimeoutMaxMs: 600 }],
+    ['Nodes', 'Nodes', '4', { nodes: 4 }],
+  ])(
+    'in “%s” is what Cluster > Measure measures, unless it is invalid',
+    async (label, name, text, cluster) => {
+      const window = await DesktopWindow.forTest(folder);
+      await window.leader();
+      await window.page.getByRole('textbox', { name: label, exact: true }).fill('many');
+      await window.chooseInMenu('measure');
+      await window.field('Messages').getByText(`“many” is not valid for “${name}”.`).waitFor();
+      await window.page.getByRole('textbox', { name: label, exact: true }).fill(text);
+      await window.chooseInMenu('measure');
+      await expect.poll(() => listRuns(folder.runs)).toMatchObject([{ experiment: { cluster } }]);
+    },
+  );
 });
 
 describe('closing the window', () => {

@@ -45,15 +45,31 @@ it('after Enter in a field, Tab goes to the next one and other keys are shortcut
   expect(await field('to').inputValue()).toBe('800');
 });
 
-it('the middle label of the timeout slider is in its middle', async () => {
+it('the labels of the timeout slider do not overprint, however long they are', async () => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.locator('.range .scale .label').waitFor();
   // One evaluation, because the labels are replaced when the scale follows a retune.
-  const [scale, label] = await page.locator('.range .scale').evaluate((root) =>
-    [root, root.querySelectorAll('span')[1]!].map((one) => {
-      const { x, width } = one.getBoundingClientRect();
-      return x + width / 2;
-    }),
-  );
-  expect(label).toBeCloseTo(scale!, 0);
+  const overlaps = await page.locator('.range .scale').evaluate((root) => {
+    const scale = root.parentElement!.appendChild(root.cloneNode(true) as Element);
+    const labels = [...scale.querySelectorAll('span:not(:has(span), :empty)')];
+    labels[1]!.textContent = 'recommended 12000–24000';
+    labels[2]!.textContent = '30000 ms';
+    const boxes = labels.map((label) => label.getBoundingClientRect());
+    scale.remove();
+    return boxes.slice(1).map(({ left, top }, at) => top < boxes[at]!.bottom && left < boxes[at]!.right);
+  });
+  await page.setViewportSize({ width: 1024, height: 800 });
+  expect(overlaps).toEqual([false, false]);
+});
+
+it('a downtime stays on one line with its unit', async () => {
+  const lines = await page.locator('.answer .downtime').evaluate((line) => {
+    line.style.width = '0';
+    const counts = [...line.children].map((figure) => figure.getClientRects().length);
+    line.style.width = '';
+    return counts;
+  });
+  expect(lines).toEqual([1, 1]);
 });
 
 it('the ring’s buttons and nodes keep their places when the view is paused or the network is partitioned', async () => {

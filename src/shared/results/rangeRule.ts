@@ -99,7 +99,7 @@ export function voteRoundTripMs(link: Distribution, persist: Distribution): numb
 }
 
 /** The shortest median write of a bad day, ms. */
-const BAD_WRITE_MS = 10;
+export const BAD_WRITE_MS = 10;
 
 /**
  * Returns the delays of a bad day: twice the latency, at least the usual jitter, and writes that take twice as long. A

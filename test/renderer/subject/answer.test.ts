@@ -74,14 +74,16 @@ it('Live names the assumed write time, the switches while it hides the settings,
   await click(opened().button('Enlarge the split-vote rate'));
   expect(card()).toContain('write 1 ms (assumed) · PreVote on · CheckQuorum off');
   expect(document.querySelector('th.bad [tabindex]').getAttribute('aria-description')).toMatch(
-    /twice the latency, jitter and writes of 10 ms/,
+    /twice the latency, some jitter, and disk writes that take twice as long and at least 10 ms/,
   );
   expect(card()).not.toContain('deposed');
 });
 
 it('Live marks a range that deposes healthy leaders only on a bad day as unstable', async () => {
   await live({ nodes: 3, latency: { kind: 'fixed', ms: 40 }, preVote: true, checkQuorum: true });
-  expect(document.querySelector('small.risk').title).toMatch(/depose healthy leaders.*, on a bad day\.$/);
+  expect(document.querySelector('.tags[tabindex]').getAttribute('aria-description')).toMatch(
+    /depose healthy leaders.*, on a bad day\.$/,
+  );
   expect(card()).toMatch(
     /Keeps a stable leader even on a bad day, for a median .* \(predicted\)\. A bad day has twice/,
   );

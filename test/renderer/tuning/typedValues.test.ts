@@ -23,7 +23,9 @@ describe('the range on Live', () => {
   it('refuses a maximum below the minimum, and keeps the minimum when that is corrected', async () => {
     const { field, text, lab, pass } = await live();
     await typeAndLeave(field('to'), '30');
-    expect(text()).toContain('The maximum cannot be below the minimum of 150 ms.');
+    expect(text()).toContain(
+      'is not valid for “Maximum timeout”. The maximum cannot be below the minimum of 150 ms.',
+    );
     expect(lastCall('retune')).toBeUndefined();
     await typeAndLeave(field('to'), '310');
     await pass(100);

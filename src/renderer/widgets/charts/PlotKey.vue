@@ -2,6 +2,8 @@
 import { computed } from 'vue';
 import { keyOf, SWATCH } from '../../../shared/figures/key';
 import type { Plot } from '../../../shared/figures/plot';
+import ExplainedText from '../ui/ExplainedText.vue';
+import { TERMS } from '../ui/terms';
 import { SvgView } from './svgView';
 
 /** Legend of a plot. The slot is rendered after each entry's name. */
@@ -14,7 +16,7 @@ const entries = computed(() => keyOf(props.plot));
   <ul v-if="entries.length > 0">
     <li v-for="{ name, swatch } in entries" :key="name">
       <SvgView :drawing="{ ...SWATCH, body: swatch }" aria-hidden="true" />
-      <span class="truncate" :title="name">{{ name }}</span>
+      <span class="truncate" :title="name in TERMS ? undefined : name"><ExplainedText :text="name" /></span>
       <slot :entry="name" />
     </li>
   </ul>

@@ -3,6 +3,7 @@ import { Check, LoaderCircle, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { rowName, type RangeRow } from '../../../shared/pools/rangeRows';
 import { colourStyle } from '../ui/colours';
+import UiTip from '../ui/UiTip.vue';
 import { riskInWords, riskOf } from './rangeCells';
 
 /** The first cell of a row of `RangeTable`: the colour, name and tags of a range or run. */
@@ -21,6 +22,7 @@ const differences = computed(() => props.row.briefDifferences?.map((phrase) => `
 const wholeName = computed(() => (props.row.differences?.length ? rowName(props.row) : undefined));
 const runs = computed(() => (props.isRange ? (props.row.measured?.parts.length ?? 0) : 0));
 const detail = computed(() => props.row.way ?? props.row.detail);
+const riskAbout = computed(() => riskInWords(props.row));
 
 /** The most important tag comes first. Its icon stands in for the words if none of them fits. */
 const tags = computed(() => {
@@ -30,11 +32,12 @@ const tags = computed(() => {
   return [
     row.isRunning === true && { name: 'measuring', icon: LoaderCircle },
     hasMerit && { name: merit, look: 'merit', icon: Check },
-    risk !== null && { name: risk, look: 'risk', icon: TriangleAlert, about: riskInWords(row) },
+    risk !== null && { name: risk, look: 'risk term', icon: TriangleAlert },
     row.offer !== undefined && row.measured === null && { name: 'offered', about: row.offer },
     row.isCurrent === true && row.isRunning !== true && { name: 'current' },
   ].filter((tag) => tag !== false);
 });
+const title = computed(() => tags.value.map(({ name, about }) => about ?? name).join(' · '));
 </script>
 
 <template>
@@ -65,18 +68,20 @@ const tags = computed(() => {
       <small v-if="runs > 1" class="runs" title="The row pools this many runs with the same settings.">{{
         ` ${runs} runs`
       }}</small>
-      <span class="tags" :title="tags.map(({ name, about }) => about ?? name).join(' · ')">
-        <component
-          :is="tags[0].icon"
-          v-if="isRange && tags[0]?.icon"
-          :class="tags[0].look"
-          :size="13"
-          aria-hidden="true"
-        />
-        <small v-for="{ name, look, about } in tags" :key="name" :class="look" :title="about">{{
-          ` ${name}`
-        }}</small>
-      </span>
+      <UiTip :text="riskAbout" side="top"
+        ><span class="tags" v-bind="riskAbout ? { tabindex: 0, 'aria-description': riskAbout } : { title }">
+          <component
+            :is="tags[0].icon"
+            v-if="isRange && tags[0]?.icon"
+            :class="tags[0].look"
+            :size="13"
+            aria-hidden="true"
+          />
+          <small v-for="{ name, look, about } in tags" :key="name" :class="look" :title="about">{{
+            ` ${name}`
+          }}</small>
+        </span></UiTip
+      >
     </div>
     <small v-if="detail" class="detail">{{ detail }}</small>
   </th>

@@ -34,7 +34,7 @@ const hasHeartbeats = computed(
   () => new Set(props.rows.map(({ settings }) => settings?.heartbeatMs)).size > 1,
 );
 
-const columns = computed(() => columnsOf(props.rows, areRanges.value, hasPauses.value));
+const columns = computed(() => columnsOf(areRanges.value, hasPauses.value));
 
 const isDowntime = ([id]: readonly string[]): boolean => id === 'median' || id === 'p99' || id === 'bad';
 /** The two rows of headings. In the upper one, the median stands for all columns of downtime. */
@@ -69,7 +69,9 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
           </th>
           <th v-else scope="col" :rowspan="2 - at" :class="id">
             <UiTip :text="about ?? ''" side="top"
-              ><span tabindex="0" :aria-description="about">{{ name }}</span></UiTip
+              ><span tabindex="0" :class="{ term: id === 'bad' }" :aria-description="about">{{
+                name
+              }}</span></UiTip
             >
           </th>
         </template>

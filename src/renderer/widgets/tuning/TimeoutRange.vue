@@ -11,6 +11,8 @@ import { useRecommendationStore } from '../../state/subject/recommendationStore'
 import { useTableStore } from '../../state/subject/tableStore';
 import { sliderStep, snapped } from '../../state/subject/timeoutScale';
 import { colourStyle } from '../ui/colours';
+import { TERMS } from '../ui/terms';
+import UiTip from '../ui/UiTip.vue';
 import PerNodeButton from './PerNodeButton.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
@@ -40,6 +42,11 @@ const advised = computed(() => {
     label: `recommended ${words}`,
   };
 });
+const fragileTip = computed(() =>
+  fixedMax.value === null && curve.fragileUntilMs(minMs.value) > minMs.value
+    ? `A maximum in the shaded part is fragile. ${TERMS.fragile}`
+    : '',
+);
 const step = computed(() => sliderStep(end.value));
 
 /** Returns the settings with the slider's two values as timeout range, or null if they are missing or unchanged. */
@@ -106,6 +113,7 @@ const max = computed({
     v-model="max"
     v-bind="numberLimits('electionTimeoutMax')"
     label="to"
+    full-name="Maximum timeout"
     :refusal="(ms) => whyNotMaximum(minMs, ms)"
     :step="step"
     :disabled="fixedMax !== null"
@@ -131,11 +139,15 @@ const max = computed({
       >
         <SliderTrack class="track">
           <span class="marks">
-            <span
-              v-if="fixedMax === null"
-              class="fragile"
-              :style="{ left: placeOf(minMs), right: `calc(100% - ${placeOf(curve.fragileUntilMs(minMs))})` }"
-            ></span>
+            <UiTip v-if="fragileTip" :text="fragileTip"
+              ><span
+                class="fragile"
+                :style="{
+                  left: placeOf(minMs),
+                  right: `calc(100% - ${placeOf(curve.fragileUntilMs(minMs))})`,
+                }"
+              ></span
+            ></UiTip>
             <span
               v-if="advised"
               class="advised"
@@ -149,20 +161,23 @@ const max = computed({
           aria-label="Shortest election timeout"
           :aria-valuetext="`${minMs} milliseconds`"
         />
-        <SliderThumb
-          class="thumb"
-          aria-label="Longest election timeout"
-          :aria-valuetext="`${maxMs} milliseconds`"
-        />
+        <UiTip :text="fragileTip"
+          ><SliderThumb
+            class="thumb"
+            aria-label="Longest election timeout"
+            :aria-valuetext="`${maxMs} milliseconds`"
+        /></UiTip>
       </SliderRoot>
       <div class="scale faint" aria-hidden="true">
         <span>0</span>
-        <span class="marks">
-          <span v-if="advised" class="label" :style="{ '--place': advised.place, color: advised.colour }">{{
-            advised.label
-          }}</span>
-        </span>
-        <span>{{ end }} ms</span>
+        <template v-if="advised">
+          <span
+            class="gap"
+            :style="{ maxWidth: `calc(${advised.place} - ${advised.label.length / 2}ch)` }"
+          ></span>
+          <span class="label" :style="{ color: advised.colour }">{{ advised.label }}</span>
+        </template>
+        <span class="end">{{ end }} ms</span>
       </div>
     </div>
     <PerNodeButton />
@@ -206,6 +221,7 @@ const max = computed({
   height: 100%;
   border-radius: 2px;
   background: var(--accent);
+  pointer-events: none;
 }
 
 .thumb {
@@ -224,11 +240,15 @@ const max = computed({
   cursor: grabbing;
 }
 
+/* The labels stand in one row, so they cannot overprint. If the end has no room, it wraps out of sight. */
 .scale {
-  position: relative;
   display: flex;
-  justify-content: space-between;
+  flex-wrap: wrap;
+  column-gap: 4px;
+  height: 14px;
+  overflow: hidden;
   line-height: 14px;
+  white-space: nowrap;
   font-size: var(--size-small);
 }
 
@@ -254,11 +274,17 @@ const max = computed({
   border-left: 2px solid;
 }
 
+.gap {
+  flex: 1;
+}
+
 .label {
-  left: clamp(62px, var(--place), 100% - 112px);
+  margin-right: 4px;
   font-weight: 560;
-  white-space: nowrap;
-  transform: translateX(-50%);
+}
+
+.end {
+  margin-left: auto;
 }
 
 /* In a short window, hide the slider's scale; the fields show the exact values. */

@@ -3,6 +3,7 @@ import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
 import { failureCasesInWords } from '../../../shared/predict/failureCase';
 import { duration } from '../../basics/format';
+import { TERMS } from '../ui/terms';
 
 export const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
 
@@ -18,14 +19,15 @@ export function bounds({
 const RISKS = {
   unstable: 'Predicted to depose healthy leaders, or to time out before votes return',
   unproven: 'Under a second, which leader crashes cannot show to be stable',
-  fragile: 'Ends below twice its minimum, and splits too many votes on a bad day',
 };
-export const riskOf = ({ stability }: RangeRow): keyof typeof RISKS | null =>
+export const riskOf = ({ stability }: RangeRow): keyof typeof RISKS | 'fragile' | null =>
   stability?.risk ?? (stability?.isFragile ? 'fragile' : null);
 
-export function riskInWords(row: RangeRow): string {
-  const hardship = row.stability?.hardship;
-  return `${RISKS[riskOf(row) ?? 'fragile']}${hardship ? `, ${failureCasesInWords([hardship])}` : ''}.`;
+/** Explains the tag of a range's risk, or returns '' if it has none. */
+export function riskInWords({ stability }: RangeRow): string {
+  if (!stability?.risk) return stability?.isFragile ? TERMS.fragile : '';
+  const { risk, hardship } = stability;
+  return `${RISKS[risk]}${hardship ? `, ${failureCasesInWords([hardship])}` : ''}.`;
 }
 
 export function badDayOf({ settings, forecast }: RangeRow): {

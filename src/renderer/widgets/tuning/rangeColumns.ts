@@ -1,11 +1,8 @@
-import type { RangeRow } from '../../../shared/pools/rangeRows';
-import { duration } from '../../basics/format';
+import { TERMS } from '../ui/terms';
 import { PAUSE_ABOUT } from './predictionRows';
 
 /** Returns the id, heading and description of each column of figures in `RangeTable`. */
-export function columnsOf(rows: readonly RangeRow[], areRanges: boolean, hasPauses: boolean): string[][] {
-  const writeMs = rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
-  const writes = writeMs === undefined ? 'slow writes' : `writes of ${duration(writeMs)}`;
+export function columnsOf(areRanges: boolean, hasPauses: boolean): string[][] {
   return [
     [
       'rate',
@@ -18,11 +15,7 @@ export function columnsOf(rows: readonly RangeRow[], areRanges: boolean, hasPaus
       'p99',
       'The downtime that 99 of 100 leader crashes stay under. ≈ marks a figure that rests on so few slow trials that it may be off by more than 5%.',
     ],
-    areRanges && [
-      'bad',
-      'bad\u00a0day',
-      `The predicted p99 downtime with twice the latency, jitter and ${writes}.`,
-    ],
+    areRanges && ['bad', 'bad\u00a0day', `The predicted p99 downtime on a bad day. ${TERMS.badDay}`],
     hasPauses && ['pause', 'pause survived', PAUSE_ABOUT],
     ['trials', 'trials', 'The number of measured trials. Figures in italics are predicted.'],
   ].filter((column) => column !== false);

@@ -23,6 +23,7 @@ const props = defineProps<{
   hideLabel?: boolean;
   /** See `TextField`. */
   shownLabel?: string | undefined;
+  fullName?: string | undefined;
   note?: string | undefined;
 }>();
 const model = defineModel<number>({ required: true });
@@ -64,6 +65,7 @@ const stepped = (text: string, steps: number): string =>
     :disabled="disabled"
     :hide-label="hideLabel"
     :shown-label="shownLabel"
+    :full-name="fullName"
     :note="note"
     @take="take"
   >

@@ -26,6 +26,8 @@ const props = defineProps<{
   hideLabel?: boolean;
   /** The part of `label` that is shown, if the form has no room for all of it. */
   shownLabel?: string | undefined;
+  /** The field's name in messages, if `label` makes sense only beside its neighbours. */
+  fullName?: string | undefined;
   /** A few words in small type below the label. */
   note?: string | undefined;
 }>();
@@ -39,7 +41,9 @@ const field = useFieldText(
   (text) => {
     emit('take', text);
   },
-  (text) => props.problemOf(text) && `“${text}” is not valid for “${props.label}”. ${props.problemOf(text)}`,
+  (text) =>
+    props.problemOf(text) &&
+    `“${text}” is not valid for “${props.fullName ?? props.label}”. ${props.problemOf(text)}`,
 );
 const problem = computed(() => props.problemOf(field.text));
 const wrong = computed(() => problem.value !== '');
