@@ -54,25 +54,16 @@ export async function window(): Promise<Figure[]> {
   }
 }
 
-/** From choosing a system until its answer is on screen, beside the search over all ranges. */
+/** From choosing a system until its answer is on screen. */
 async function adviceFigures(page: Page): Promise<Figure[]> {
-  const secondsUntil = async (region: string, choose: () => Promise<unknown>): Promise<number> => {
-    const startedMs = performance.now();
-    await choose();
-    await page.getByRole('region', { name: region }).waitFor();
-    return (performance.now() - startedMs) / 1000;
-  };
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   await press('Advisor');
-  const verdict = await secondsUntil('Verdict', () => press('etcd'));
-  const range = await secondsUntil('Recommendation', () =>
-    page.getByLabel('System', { exact: true }).selectOption('own'),
-  );
+  const startedMs = performance.now();
+  await press('etcd');
+  await page.getByRole('region', { name: 'Verdict' }).waitFor();
+  const seconds = (performance.now() - startedMs) / 1000;
   await press('Live');
-  return [
-    atMost('window: advice for etcd', verdict, 2, 's'),
-    told('window: advice for etcd ÷ advice for any range', `${(verdict / range).toFixed(2)} ×`),
-  ];
+  return [atMost('window: advice for etcd', seconds, 2, 's')];
 }
 
 async function measure(browser: Browser, url: string): Promise<Figure[]> {

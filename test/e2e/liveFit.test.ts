@@ -118,7 +118,7 @@ it.each(['Live', 'Advisor', 'Experiments'])(
     await page.setViewportSize(SMALLEST);
     await page.locator('nav button', { hasText: screen }).click();
     if (screen === 'Advisor') {
-      await window.button('My own implementation').click();
+      await window.button('etcd').click();
       await page.locator('details:not([open]) > summary', { hasText: 'Environment' }).click();
     }
     const fields = await page.locator('.text input[type="text"]:enabled:visible').all();

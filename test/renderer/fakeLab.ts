@@ -530,10 +530,6 @@ export class FakeLab implements LabApi {
     return Promise.resolve(clusterSizeIn(system, present));
   }
 
-  adviseRange(request: AdviceRequest) {
-    return Promise.resolve(fakeAdvice(request));
-  }
-
   stopAdvising(): Promise<void> {
     this.#stopAdvice();
     return Promise.resolve();

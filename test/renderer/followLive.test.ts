@@ -1,22 +1,20 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { useAdvisorStore } from '../../src/renderer/state/advisor/advisorStore';
-import { FIRST_ENVIRONMENT, inputsOf } from '../../src/renderer/state/advisor/environment';
 import { draftOf } from '../../src/renderer/state/experiments/draft';
 import { useDraftStore } from '../../src/renderer/state/experiments/draftStore';
 import { SWEEP_PRESETS } from '../../src/renderer/state/experiments/sweepPresets';
-import { useMeasurementStore } from '../../src/renderer/state/measurement/measurementStore';
 import { useTuningStore } from '../../src/renderer/state/tuning/tuningStore';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { preferencesSchema, type Preferences } from '../../src/shared/contract/preferences';
 import { durabilityOf, withFast } from '../../src/shared/experiment/chargedWrites';
-import { storedPreferencesSchema } from '../../src/shared/migrations/settings';
-import { timeoutsOf, DEFAULT_GOAL } from '../../src/shared/predict/advice';
-import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
+import { migratedPreferences, storedPreferencesSchema } from '../../src/shared/migrations/settings';
+import { DEFAULT_GOAL } from '../../src/shared/predict/advice';
+import { inputsOf } from '../../src/shared/predict/statedEnvironment';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../src/shared/sweep/grid';
-import { describeCluster } from '../../src/shared/predict/description';
-import { adviceEnvironmentOf } from '../../src/shared/predict/adviceEnvironment';
+import { FIRST_FORM } from '../shared/migrations/firstForm';
+import { useSmallSamples } from '../tools/advisor/smallSamples';
 import { memoryStorage } from '../service/memoryStorage';
 import { click, oneWindow, settle, type } from './support';
 
@@ -50,109 +48,60 @@ const followSwitch = (): HTMLElement =>
       .htmlFor,
   )!;
 
-/** Returns what an Advisor that follows these settings must ask, without the keys that have no value. */
-function askedFor(settings, target) {
-  const { cluster, ...goals } = clusterQuestion(describeCluster(settings), target);
-  return JSON.parse(
-    JSON.stringify({ ...goals, environment: adviceEnvironmentOf(cluster), current: timeoutsOf(cluster) }),
-  );
-}
+describe('the Advisor', () => {
+  const assumed = inputsOf({});
 
-describe('the Advisor for an implementation of one’s own', () => {
-  async function own(change: Partial<ClusterSettings> = LAN) {
+  async function forEtcd(change: Partial<ClusterSettings> = LAN) {
+    useSmallSamples();
     const open = await withLive(change);
-    open.advisor.system = 'own';
+    open.advisor.system = 'etcd';
     await click(open.button('Advisor'));
     return open;
   }
 
-  it('asks Live’s question, with its target, and again after a change on Live', async () => {
-    const { settings, button } = await own();
-    expect(lastCall('advise')).toMatchObject(askedFor(settings, null));
+  it('asks about Live’s environment, and again after a change on Live', async () => {
+    const { button } = await forEtcd();
+    expect(lastCall('advise')).toMatchObject({ environment: LAN });
     expect(followSwitch().getAttribute('aria-checked')).toBe('true');
     await click(button('Runs'));
-    useMeasurementStore().target = 0.005;
-    await retune({ preVote: true });
+    await retune({ loss: 0.01 });
     await click(button('Advisor'));
-    expect(lastCall('advise')).toMatchObject(askedFor({ ...settings, preVote: true }, 0.005));
+    expect(lastCall('advise')).toMatchObject({ environment: { ...LAN, loss: 0.01 } });
   });
 
   it('keeps the other values at the first edit, and then ignores Live, also after a restart', async () => {
     const latency = { kind: 'uniform', minMs: 4, maxMs: 6 } as const;
-    const { settings, field } = await own({ latency });
-    useMeasurementStore().target = 0.005;
-    await type(field('Message loss'), '2');
+    const { field } = await forEtcd({ latency });
+    await type(field('Loss'), '2');
     expect(followSwitch().getAttribute('aria-checked')).toBe('false');
     const { advisor } = await restart(LAN);
-    expect(advisor.request).toMatchObject(askedFor({ ...settings, loss: 0.02 }, 0.005));
+    expect(advisor.request.environment).toMatchObject({ nodes: 5, latency, loss: 0.02 });
   });
 
   it('goes on following after a goal is set, and after a restart', async () => {
-    const { field } = await own();
-    await type(field('Downtime, p99'), '900');
+    const { field } = await forEtcd();
+    await type(field('Downtime goal'), '900');
     const { advisor } = await restart({ nodes: 7 });
     expect(advisor.request).toMatchObject({ environment: { nodes: 7 }, statedGoals: ['p99DowntimeMs'] });
   });
 
-  it('lets Live’s target be cleared', async () => {
-    const { field, advisor } = await own();
-    useMeasurementStore().target = 0.005;
-    await settle();
-    expect(field('Split votes').value).toBe('0.5');
-    await type(field('Split votes'), '');
-    expect(advisor.request.statedGoals).toEqual([]);
-  });
-
-  it('gives a constant latency no tail when its median is edited', async () => {
-    const { field, advisor } = await own({});
-    await type(field('Round trip, median'), '2');
-    expect(advisor.request.environment.latency).toEqual(fixed(1));
-  });
-
-  it('copies the settings and none of this computer’s timings, keeps the stalls, and can undo that', async () => {
-    const { settings, button, advisor } = await own();
-    const file = { delay: fixed(40), facts: {}, readAs: '' };
-    const before = { ...FIRST_ENVIRONMENT, stallMs: 90, files: { latency: file, write: file } };
-    advisor.form = before;
-    await click(button('From the live cluster'));
-    const { environment } = askedFor(settings, null);
-    const duration = { kind: 'exponential', meanMs: 90 };
-    expect(advisor.request.environment).toEqual({ ...environment, stalls: { perDay: 24, duration } });
-    await click(button('Undo'));
-    expect(advisor.form).toEqual(before);
-  });
-
-  it('follows again when the switch is turned on', async () => {
-    const { settings, advisor } = await own();
-    advisor.form = FIRST_ENVIRONMENT;
-    advisor.stateGoal('splitVotes', 0.2);
+  it('follows again when the switch is turned on, and can undo that', async () => {
+    const { advisor, button } = await forEtcd();
+    advisor.environment = { nodes: 7 };
     await settle();
     await click(followSwitch());
-    expect(advisor.request.environment).toEqual(askedFor(settings, null).environment);
-    expect(advisor.request.statedGoals).toEqual([]);
+    expect(advisor.environment).toEqual(LAN);
+    await click(button('Undo'));
+    expect(advisor.environment).toEqual({ nodes: 7 });
   });
 
   it.each([
     [{ nodes: 2 }, 'Live has 2 nodes, too few to survive a crash. The advice is for 3.'],
     [{ loss: 0.6 }, 'Live loses 60% of messages, which no timeout compensates for. The advice is for 50%.'],
-    [{ nodeTimeouts: [{ node: 1, range: { minMs: 100, maxMs: 140 } }] }, 'Live has ranges per node.'],
-    [{ leaseReads: true }, 'Live’s lease reads count as CheckQuorum'],
-    [{ clientLoadPerSecond: 900 }, 'Live’s load is simulated as 200 commands per second.'],
   ])('says what it cannot take of %j', async (change, remark) => {
-    expect((await own(change)).text()).toContain(remark);
+    const { advisor } = await withLive(change);
+    expect(advisor.liveRemarks).toEqual([remark]);
   });
-
-  it('takes only the nodes and network of another system, and says so', async () => {
-    const { advisor, text } = await own();
-    useTuningStore().planSystem('etcd');
-    await settle();
-    expect(text()).toContain('Live runs etcd, so only its nodes, network, disk and stalls are taken.');
-    expect(advisor.request).toMatchObject(askedFor({ ...FIRST_SETTINGS, ...LAN }, null));
-  });
-});
-
-describe('the Advisor for another system', () => {
-  const assumed = inputsOf(FIRST_ENVIRONMENT);
 
   it.each([
     [{ preVote: true, clientLoadPerSecond: 50 }, {}, {}],
@@ -180,13 +129,21 @@ describe('the Advisor for another system', () => {
 it('forms that were stored without the choice to follow Live keep their values', async () => {
   const sweepForm = draftOf(SWEEP_PRESETS[0]!.sweep);
   const { advisor, form } = await withLive(LAN, {
-    ...storedPreferencesSchema.parse({
-      advisor: { system: 'own', goal: DEFAULT_GOAL, form: FIRST_ENVIRONMENT, presentKeys: {} },
-    }),
+    ...migratedPreferences(
+      storedPreferencesSchema.parse({
+        advisor: { system: 'etcd', goal: DEFAULT_GOAL, form: FIRST_FORM, presentKeys: {} },
+      }),
+    ),
     sweepForm,
   });
-  expect(advisor.form).toMatchObject(FIRST_ENVIRONMENT);
+  expect(advisor.request.environment).toMatchObject(inputsOf({}).environment);
   expect(form.draft).toEqual(sweepForm);
+});
+
+it('a migration’s notice is shown once, and not after a restart', async () => {
+  const { text } = await withLive(LAN, { notice: 'It has moved.' });
+  expect(text()).toContain('It has moved.');
+  expect((await restart(LAN)).text()).not.toContain('It has moved.');
 });
 
 describe('the heartbeat of the sweep form', () => {

@@ -2,8 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { useAdvisorStore } from '../../src/renderer/state/advisor/advisorStore';
-import { FIRST_ENVIRONMENT, withWrite } from '../../src/renderer/state/advisor/environment';
-import { environmentLines } from '../../src/renderer/state/advisor/inputWords';
 import { useDraftStore } from '../../src/renderer/state/experiments/draftStore';
 import { useMeasurementStore } from '../../src/renderer/state/measurement/measurementStore';
 import { useTuningStore } from '../../src/renderer/state/tuning/tuningStore';
@@ -16,6 +14,7 @@ import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
 import { diagnosisOf, findingsOf as findingsWith, stalled } from '../tools/diagnose/findings';
 import { findingsOf } from '../tools/diagnose/incidents';
+import { useSmallSamples } from '../tools/advisor/smallSamples';
 import { click, oneWindow, settle } from './support';
 
 /** This file checks what the routes between screens say and keep. `everyEntryPoint.mocks.test.ts` compares their figures. */
@@ -32,93 +31,68 @@ async function live(change = {}) {
   return open;
 }
 
-async function tryLive(edit = (form) => form) {
+async function tryLive(environment = {}) {
+  useSmallSamples();
   const advisor = useAdvisorStore();
-  advisor.system = 'own';
-  advisor.form = edit(advisor.form);
+  advisor.system = 'etcd';
+  advisor.environment = environment;
   await click(opened().button('Advisor'));
   await opened().pass(500);
-  await advisor.tryLive({ ...advisor.advice!.timing, checkQuorum: advisor.request.environment.checkQuorum });
+  await advisor.tryLive(advisor.advice!.present.setting);
   await opened().pass(300);
 }
 
 describe('Try it live', () => {
-  it('gives Live the Advisor’s disk, stalls, load and write rate', async () => {
+  it('gives Live the Advisor’s disk, stalls and write rate', async () => {
     await live();
-    await tryLive((form) => ({
-      ...withWrite(form, { persistMs: 12, persistP99Ms: 77 }),
-      stallsPerDay: 5,
-      clientLoadPerSecond: 40,
-      writesPerSecond: 900,
-      entered: ['persist', 'writeRate'],
-    }));
-    expect(running()).toMatchObject({
-      persist: SLOW,
-      stalls: { perDay: 5 },
-      clientLoadPerSecond: 40,
-      writesPerSecond: 900,
-    });
+    const stated = { persist: SLOW, stalls: STALLS, writesPerSecond: 900 };
+    await tryLive(stated);
+    expect(running()).toMatchObject(stated);
   });
 
-  it('leaves an assumed disk assumed, and closed-loop clients and lease reads as they are', async () => {
-    const load = { clientLoadPerSecond: 0, clients: 8, leaseReads: true };
-    await live(load);
-    await tryLive();
-    expect(running()).toMatchObject({ ...load, checkQuorum: false });
-    expect([running().persist ?? null, running().writesPerSecond ?? null]).toEqual([null, null]);
-  });
-
-  it('names what it assumes and removes', async () => {
-    const { text } = await live({
+  it('names what it assumes and every setting that it replaces, which Undo restores', async () => {
+    const own = {
+      transport: 'tcp',
       leaseReads: true,
       nodeTimeouts: [{ node: 1, range: { minMs: 100, maxMs: 140 } }],
-    });
-    await tryLive(() => ({ ...FIRST_ENVIRONMENT, checkQuorum: false }));
-    expect(text()).toMatch(
-      /1 ms \(p99 5\.1\) is the Advisor’s assumption.*The ranges per node are removed.*The client load is off.*Lease reads are off/,
-    );
+      persist: fixed(7),
+      stalls: STALLS,
+      writesPerSecond: 70,
+    };
+    const { text, button, pass } = await live(own);
+    await tryLive();
+    const [, replaced] =
+      /They replace (.*)\. The disk write of 1 ms \(p99 5\.1\) is the Advisor’s assumption/.exec(text())!;
+    for (const words of [/150–300/, /15 ms/, /TCP/, /lease/, /100–140/, /7 ms/, /400 ms/, /70/, /2\/s/])
+      expect(replaced).toMatch(words);
+    await click(button('Undo'));
+    await pass(300);
+    expect(running()).toMatchObject({ ...FIRST_SETTINGS, ...own });
   });
 });
 
 describe('the Advisor that follows Live', () => {
-  it.each([
-    [2, 'assumed', 'client load 2/s, write rate 10/s (assumed)'],
-    [50, 'entered', 'client load 50/s'],
-  ])(
-    'takes a load of %i per second as a write rate that is %s',
-    async (clientLoadPerSecond, source, line) => {
-      await live({ clientLoadPerSecond });
-      const advisor = useAdvisorStore();
-      advisor.system = 'own';
-      expect(advisor.request.evidence!.sources.writeRate).toBe(source);
-      expect(environmentLines(advisor.request)).toContain(line);
-    },
-  );
-
-  it.each(['own', 'etcd'])(
-    'takes the stated disk, stalls and write rate for %s, and can store them',
-    async (system) => {
-      const stated = {
-        persist: { kind: 'uniform', minMs: 2, maxMs: 9 },
-        stalls: STALLS,
-        writesPerSecond: 70,
-      };
-      await live(stated);
-      const advisor = useAdvisorStore();
-      advisor.system = system;
-      advisor.followsLive = false;
-      advisor.inputs = windowPreferencesSchema.parse(
-        JSON.parse(JSON.stringify({ advisor: advisor.inputs })),
-      ).advisor!;
-      expect(advisor.request.environment).toMatchObject(stated);
-      expect(advisor.request.evidence!.sources).toMatchObject({
-        persist: 'entered',
-        writeRate: 'entered',
-        stalls: 'entered',
-        stallRate: 'assumed',
-      });
-    },
-  );
+  it('takes the stated disk, stalls and write rate, and can store them', async () => {
+    const stated = {
+      persist: { kind: 'uniform', minMs: 2, maxMs: 9 },
+      stalls: STALLS,
+      writesPerSecond: 70,
+    };
+    await live(stated);
+    const advisor = useAdvisorStore();
+    advisor.system = 'etcd';
+    advisor.followsLive = false;
+    advisor.inputs = windowPreferencesSchema.parse(
+      JSON.parse(JSON.stringify({ advisor: advisor.inputs })),
+    ).advisor!;
+    expect(advisor.request.environment).toMatchObject(stated);
+    expect(advisor.request.evidence!.sources).toMatchObject({
+      persist: 'entered',
+      writeRate: 'entered',
+      stalls: 'entered',
+      stallRate: 'assumed',
+    });
+  });
 });
 
 it('the Advisor and a new sweep say that they leave out a slow disk on one node', async () => {

@@ -4,8 +4,6 @@ import { forecastFor } from '../../src/lab/predict/forecast';
 import { recommendRange } from '../../src/lab/predict/choice/recommendRange';
 import { shownFigures } from '../../src/lab/predict/shownFigures';
 import { simulateTrials } from '../../src/lab/simulation/simulateTrials';
-import { FIRST_ENVIRONMENT, inputsOf } from '../../src/renderer/state/advisor/environment';
-import { withLiveSettings } from '../../src/renderer/state/advisor/liveEnvironment';
 import { readDraft } from '../../src/renderer/state/experiments/draft';
 import { NEW_SWEEP, withLive } from '../../src/renderer/state/experiments/liveDraft';
 import { SWEEP_PRESETS, sweepFor } from '../../src/renderer/state/experiments/sweepPresets';
@@ -41,8 +39,13 @@ const CLUSTERS = Object.entries({
 });
 
 function adviceRequest(settings: ClusterSettings) {
-  const form = withLiveSettings(FIRST_ENVIRONMENT, settings);
-  return adviceRequestSchema.parse({ goal: DEFAULT_GOAL, ...inputsOf(form), current: form.current, seed: 1 });
+  const environment = adviceEnvironmentOf(describeCluster(settings));
+  return adviceRequestSchema.parse({
+    goal: DEFAULT_GOAL,
+    environment,
+    current: timeoutsOf(settings),
+    seed: 1,
+  });
 }
 
 /** Returns the cell of a new sweep that has the cluster's own range. */
@@ -56,13 +59,6 @@ function ownCell(settings: ClusterSettings) {
 
 describe.each(CLUSTERS)('with %s on Live', (_, settings) => {
   const [environment, current] = [adviceEnvironmentOf(describeCluster(settings)), timeoutsOf(settings)];
-
-  it('the Advisor asks Live’s question', () => {
-    const request = adviceRequest(settings);
-    expect(request.environment).toEqual(environment);
-    expect(request.current).toEqual(current);
-    expect(request.evidence!.latencyIsUnused).toBeUndefined();
-  });
 
   it('a new sweep has a cell that simulates what Live predicts', () => {
     const cluster = describeExperiment(ownCell(settings));
@@ -87,7 +83,7 @@ describe.each(CLUSTERS)('with %s on Live', (_, settings) => {
 it.each([
   ['a LAN', LAN],
   ['three regions', THREE_REGIONS],
-])('%s: Live and the Advisor give one range and rate, and a new sweep agrees', (_, settings) => {
+])('%s: Live and advise give one range and rate, and a new sweep agrees', (_, settings) => {
   const { trade, current, recommended } = recommendRange(clusterQuestion(describeCluster(settings)));
   expect(computeAdvice(adviceRequest(settings))).toMatchObject({ trade, current, recommended });
 

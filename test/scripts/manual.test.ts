@@ -4,7 +4,8 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { MAX_ANIMATION_BYTES } from '../../scripts/pictures/animation.mjs';
 import { SCENES } from '../../scripts/pictures/scenes.mjs';
-import { FIRST_ENVIRONMENT } from '../../src/renderer/state/advisor/environment';
+import { medianOf, shownP99Ms } from '../../src/shared/delays/delayTail';
+import { ASSUMED_CONDITIONS } from '../../src/shared/predict/adviceInputs';
 import { MANUAL_PAGES } from '../../src/renderer/state/view/viewStore';
 
 const ROOT = new URL('../../', import.meta.url);
@@ -46,12 +47,14 @@ it.each(Object.entries(MANUAL_PAGES))(
 );
 
 it('the table of defaults has the environment that the Advisor assumes', () => {
-  const { roundTripMs, roundTripP99Ms, persistMs, persistP99Ms } = FIRST_ENVIRONMENT;
+  const { latency, persist } = ASSUMED_CONDITIONS;
   const page = read('docs/inputs.md').replaceAll(/ +/g, ' ');
   expect(page).toContain(
-    `| One-way latency | 0 | A LAN: ${roundTripMs / 2} ms, p99 ${roundTripP99Ms / 2} ms |`,
+    `| One-way latency | 0 | A LAN: ${medianOf(latency)} ms, p99 ${shownP99Ms(latency)} ms |`,
   );
-  expect(page).toContain(`| Disk write | 1 ms | ${persistMs} ms, p99 ${Math.round(persistP99Ms)} ms |`);
+  expect(page).toContain(
+    `| Disk write | 1 ms | ${medianOf(persist)} ms, p99 ${Math.round(shownP99Ms(persist))} ms |`,
+  );
 });
 
 it('the README shows an animation that is within its size limit', () => {

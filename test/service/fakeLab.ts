@@ -173,10 +173,6 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
-  async adviseRange(): Promise<never> {
-    return Promise.reject(new Error('not here'));
-  }
-
   async advise(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

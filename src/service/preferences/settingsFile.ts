@@ -7,7 +7,7 @@ import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { renameFile, writeWhole } from '../../lab/runs/wholeFile';
 import { inSeries } from '../../shared/basics/format';
 import { preferencesSchema, type Preferences } from '../../shared/contract/preferences';
-import { storedPreferencesSchema } from '../../shared/migrations/settings';
+import { migratedPreferences, storedPreferencesSchema } from '../../shared/migrations/settings';
 
 export interface PreferenceStorage {
   /** Reads the stored preferences. @param onDamage called with a message for the user if damaged sections were reset */
@@ -36,11 +36,11 @@ export function settingsFile(folder: string): PreferenceStorage {
     if (text === null) return {};
     const file = parseJson(text, fileSchema);
     const parsed = storedPreferencesSchema.loose().safeParse(file);
-    if (parsed.success) return parsed.data;
+    if (parsed.success) return migratedPreferences(parsed.data);
 
     const invalid = [...new Set(parsed.error.issues.map(({ path }) => String(path[0])))];
     const valid = Object.entries(file ?? {}).filter(([section]) => !invalid.includes(section));
-    const kept = storedPreferencesSchema.parse(Object.fromEntries(valid));
+    const kept = migratedPreferences(storedPreferencesSchema.parse(Object.fromEntries(valid)));
     const aside = await moveDamagedAside(path);
     const reset = file === null ? 'all settings' : inSeries(invalid);
     onDamage(`The settings file is damaged and was moved to ${aside}. Defaults are used for ${reset}.`);

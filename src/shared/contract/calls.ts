@@ -238,8 +238,6 @@ export const CALLS = {
   advise: call(adviceRequestSchema).answers<Advice | SystemAdvice>(),
   /** Returns the figures of other timeouts around the advice for this request. It is cancelled like `advise`. */
   adviseTradeOff: call(adviceRequestSchema).answers<TradeOff>(),
-  /** Returns only the timeout range that `advise` recommends for built-in nodes: faster, but without the evidence. */
-  adviseRange: call(adviceRequestSchema).answers<Recommendation>(),
   /** Cancels the pending advisor request, if any, which then fails. */
   stopAdvising: call(),
 

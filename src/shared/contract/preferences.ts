@@ -1,25 +1,16 @@
 import { z } from 'zod';
 import { clusterSettingsSchema, editsSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
-import { distributionSchema } from '../delays/distribution';
-import { episodeSchema } from '../delays/pingEpisode';
 import { pingLossesSchema } from '../sweep/pingLosses';
-import { placesSchema } from '../delays/places';
 import { crashModeSchema, experimentFields, MAX_TRIALS, seedSchema } from '../experiment/fields';
 import { experimentKindSchema } from '../experiment/experimentKinds';
-import {
-  adviceEnvironmentSchema,
-  adviceGoalSchema,
-  adviceRequestSchema,
-  FAILOVER_GOALS,
-  timeoutsSchema,
-} from '../predict/advice';
-import { INPUT_NAMES, loggedPausesSchema } from '../predict/evidence';
+import { adviceGoalSchema, adviceRequestSchema, FAILOVER_GOALS } from '../predict/advice';
+import { loggedPausesSchema } from '../predict/evidence';
 import { goalsSchema } from '../predict/goals';
+import { delayFileSchema, statedEnvironmentSchema } from '../predict/statedEnvironment';
 import { trialsCsvSchema } from '../results/export';
 import { targetSchema } from '../results/target';
 import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
-import { traitsShape } from '../cluster/traits';
 import { systemIdSchema } from '../systems';
 import { SETTING_IDS } from '../settings/settings';
 
@@ -55,16 +46,9 @@ export const sweepFormSchema = z.object({
   followsLive: z.boolean().optional(),
 });
 
-const delayFileSchema = z.object({
-  delay: distributionSchema,
-  facts: z.partialRecord(z.enum(['count', 'syncs', 'spanMs', 'loss', 'leaderChanges']), amount),
-  readAs: z.string(),
-  episode: episodeSchema.optional(),
-});
-
 export const advisorSchema = z.object({
   /** The system selected in the advisor. Null if the user has not chosen one yet. */
-  system: z.union([systemIdSchema, z.literal('own')]).nullable(),
+  system: systemIdSchema.nullable(),
   /** The goals that the user set explicitly. */
   statedGoals: z.array(z.enum(FAILOVER_GOALS)),
   observed: z.partialRecord(systemIdSchema, amount.nullable()),
@@ -75,37 +59,11 @@ export const advisorSchema = z.object({
   /** Per system, the logged counts and cause of the stall in `pausesMs`. Null if that stall was typed. */
   loggedPauses: z.partialRecord(systemIdSchema, loggedPausesSchema.nullable()),
   goal: adviceGoalSchema,
-  /** If true, the cluster on Live takes the place of `form`. */
-  followsLive: z.boolean(),
-  form: z.object({
-    nodes: adviceEnvironmentSchema.shape.nodes,
-    places: z.nullable(placesSchema),
-    roundTripMs: amount,
-    roundTripP99Ms: amount,
-    assumesTail: z.boolean().optional(),
-    copiedLatency: z.optional(distributionSchema),
-    persistMs: amount,
-    persistP99Ms: amount,
-    copiedPersist: z.optional(distributionSchema),
-    lossPercent: amount,
-    stallsPerDay: amount,
-    stallMs: amount,
-    copiedStall: z.optional(distributionSchema),
-    preVote: z.boolean(),
-    checkQuorum: z.boolean(),
-    ...traitsShape,
-    leasesOnly: adviceEnvironmentSchema.shape.leasesOnly,
-    clientLoadPerSecond: adviceEnvironmentSchema.shape.clientLoadPerSecond,
-    /** Stored up to 0.10.0, and not used. */
-    assumesLoad: z.boolean().optional(),
-    current: timeoutsSchema.optional(),
-    writesPerSecond: amount.optional(),
-    entered: z.array(z.enum(INPUT_NAMES)).optional(),
-    files: z.partialRecord(z.enum(['latency', 'write', 'stall']), delayFileSchema.nullable()).optional(),
-    pairFiles: z.array(delayFileSchema).optional(),
-  }),
+  /** Null while the Advisor follows the cluster on Live. */
+  environment: statedEnvironmentSchema.nullable(),
   presentKeys: z.partialRecord(systemIdSchema, adviceRequestSchema.shape.present.unwrap()),
 });
+export type AdvisorInputs = z.infer<typeof advisorSchema>;
 
 const measurementSchema = z.object({
   kind: experimentKindSchema,
@@ -151,6 +109,8 @@ export const windowPreferencesSchema = z
     /** The latest ping files with loss, by which the window tells a file's loss from a typed one. */
     lossyFiles: z.array(delayFileSchema.pick({ delay: true, facts: true }).extend({ name: z.string() })),
     lessons: lessonsSchema,
+    /** A migration's message to the user, or null once a window has shown it. */
+    notice: z.string().nullable(),
   })
   .partial();
 export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;

@@ -1,8 +1,5 @@
-import { percentTick, plural } from '../basics/format';
-import { same } from '../basics/same';
 import { isSameLoad, NO_LOAD } from '../cluster/load';
 import { machineSettingsOf } from '../cluster/machineSettings';
-import { hasNodeTimeouts, withNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { Remark } from '../cluster/remarks';
 import { FIRST_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
@@ -11,15 +8,12 @@ import { ASSUMED_WRITE, withWrite } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields, withJudged } from '../experiment/liveSettings';
 import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
-import { SYSTEMS } from '../systems';
 import { usualSettings } from '../systems/measured';
-import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
-import { adviceEnvironmentOf } from './adviceEnvironment';
 import { asSimulated, describeCluster } from './description';
 
 /**
- * This file converts Live's cluster to an experiment and to the Advisor's inputs. Both take what they simulate from
- * its description, as Live's own predictions do, so that one cluster gets the same figures on every screen.
+ * This file converts Live's cluster to an experiment, which takes what it simulates from the cluster's description. So
+ * do Live's own predictions, so that one cluster gets the same figures on every screen.
  */
 
 /** Returns settings for the built-in nodes. Another system's timing does not carry over, only its nodes, network and machines. */
@@ -95,62 +89,5 @@ export function writeRateRemarks(live: ClusterSettings): Remark[] {
       brief: `Assumes ${writesPerSecond} writes per second.`,
       text: `With ${checkQuorum && blockingWrites !== true ? 'CheckQuorum' : 'blocking writes'}, more writes to a slow disk need longer timeouts. The advice assumes ${writesPerSecond} per second: enter your write rate under More settings.`,
     },
-  ];
-}
-
-export const NETWORK_PARTS = ['nodes', 'links', 'loss'] as const;
-/** A part of a cluster that does not depend on the system. `links` are the latency and the sites. */
-export type NetworkPart = (typeof NETWORK_PARTS)[number];
-type Network = Pick<ClusterSettings, 'nodes' | 'latency' | 'places' | 'loss'>;
-
-/** Returns the parts in which two clusters differ. */
-export function differingParts(a: Network, b: Network): NetworkPart[] {
-  const parts = ({ nodes, latency, places = null, loss }: Network) => ({
-    nodes,
-    links: [latency, places],
-    loss,
-  });
-  return NETWORK_PARTS.filter((part) => !same(parts(a)[part], parts(b)[part]));
-}
-
-export interface AdvisedCluster {
-  readonly environment: AdviceEnvironment;
-  readonly current: Timeouts;
-}
-
-/** Returns the live cluster as the Advisor takes it. `networkRemarks` and `timingRemarks` name what differs. */
-export function advisedCluster(live: WantedCluster): AdvisedCluster {
-  const settings = withNodeTimeouts(asBuiltIn(live), []);
-  const nodes = Math.max(FEWEST_NODES, settings.nodes);
-  const cluster = describeCluster({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) });
-  return {
-    environment: adviceEnvironmentOf(cluster),
-    current: timeoutsOf(settings),
-  };
-}
-
-/** Says in which of its nodes and network `advisedCluster` departs from the live cluster. */
-export function networkRemarks({ nodes, loss }: WantedCluster): string[] {
-  return [
-    ...(nodes < FEWEST_NODES
-      ? [`Live has ${plural(nodes, 'node')}, too few to survive a crash. The advice is for ${FEWEST_NODES}.`]
-      : []),
-    ...(loss > MAX_LOSS
-      ? [
-          `Live loses ${percentTick(loss)} of messages, which no timeout compensates for. The advice is for ${percentTick(MAX_LOSS)}.`,
-        ]
-      : []),
-  ];
-}
-
-/** Says in which of its timing and load `advisedCluster` departs from the live cluster. */
-export function timingRemarks(live: WantedCluster): string[] {
-  if (live.system !== undefined)
-    return [
-      `Live runs ${SYSTEMS[live.system].name}, so only its nodes, network, disk and stalls are taken. The rest are the defaults of the built-in nodes.`,
-    ];
-  return [
-    ...(hasNodeTimeouts(live) ? ['Live has ranges per node. The advice is for one range on all nodes.'] : []),
-    ...loadRemarks(live),
   ];
 }

@@ -1,10 +1,7 @@
-import type { Advice, AdviceRequest, Recommendation } from '../../shared/predict/advice';
-import { adviceQuestion } from '../../shared/predict/adviceEnvironment';
+import type { Advice, AdviceRequest } from '../../shared/predict/advice';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../shared/predict/tradeOff';
 import { LabError } from '../../shared/basics/errors';
-import type { PredictCalls } from '../../lab/predict/predict';
-import { recommendRange } from '../../lab/predict/choice/recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
 import { advise, adviseTradeOff } from './advise';
 
@@ -13,7 +10,7 @@ export interface AdviseCalls {
   adviseTradeOff: typeof adviseTradeOff;
 }
 
-type Thread = WorkerThread<AdviseCalls & PredictCalls<'recommendRange'>>;
+type Thread = WorkerThread<AdviseCalls>;
 
 /** Computes advice in a worker thread, one request at a time. A new request cancels the one in flight. */
 export class Advisor {
@@ -36,15 +33,6 @@ export class Advisor {
   async tradeOff(request: AdviceRequest): Promise<TradeOff> {
     if (this.#entry === null) return adviseTradeOff(request);
     return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.adviseTradeOff(request)));
-  }
-
-  /** Computes only the recommended range. The worker caches its samples, which a later `advise` call reuses. */
-  async range(request: AdviceRequest): Promise<Recommendation> {
-    const question = adviceQuestion(request);
-    if (this.#entry === null) return recommendRange(question);
-    return this.#ask(this.#entry, (thread) =>
-      thread.ask((calls) => calls.calculate('recommendRange', [question])),
-    );
   }
 
   async #ask<T>(entry: string, question: (thread: Thread) => Promise<T>): Promise<T> {

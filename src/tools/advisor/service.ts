@@ -9,7 +9,6 @@ export function startService(): ToolService {
     calls: {
       advise: (request) => advisor.advise(request),
       adviseTradeOff: (request) => advisor.tradeOff(request),
-      adviseRange: (request) => advisor.range(request),
       configuredNodes: ({ system, present }) => Promise.resolve(clusterSizeIn(system, present)),
       stopAdvising: stop,
     },

@@ -6,19 +6,17 @@ import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
 import { forecastFor, forecastOf } from '../../../src/lab/predict/forecast';
 import { agreementOfRun } from '../../../src/lab/predict/runAgreement';
-import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
-import { withLiveSettings } from '../../../src/renderer/state/advisor/liveEnvironment';
+import { changedOnLive } from '../../../src/renderer/state/advisor/environment';
 import { withAdvised } from '../../../src/renderer/state/advisor/triedOnLive';
+import { environmentSettingsSchema, inputsOf } from '../../../src/shared/predict/statedEnvironment';
 import { readDraft } from '../../../src/renderer/state/experiments/draft';
 import { NEW_SWEEP, withLive } from '../../../src/renderer/state/experiments/liveDraft';
 import { LabError } from '../../../src/shared/basics/errors';
 import { FIRST_SETTINGS, liveSettingsSchema } from '../../../src/shared/cluster/settings';
 import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { beyondSetup, experimentOf, NO_FAULTS, setupOf } from '../../../src/shared/pools/setup';
-import { adviceRequestSchema, DEFAULT_GOAL, timingAt } from '../../../src/shared/predict/advice';
-import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
 import { describeCluster } from '../../../src/shared/predict/description';
-import { loadRemarks, timingRemarks } from '../../../src/shared/predict/liveCluster';
+import { loadRemarks } from '../../../src/shared/predict/liveCluster';
 import { flagOf, SETTING_IDS, SETTINGS } from '../../../src/shared/settings/settings';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
@@ -266,25 +264,19 @@ function figuresOf(cluster) {
 
 const onLive = (settings) => figuresOf(describeCluster(liveSettingsSchema.parse(settings)));
 
-function requestFor(live) {
-  const form = withLiveSettings(FIRST_ENVIRONMENT, live);
-  return adviceRequestSchema.parse({ goal: DEFAULT_GOAL, ...inputsOf(form), current: form.current, seed: 1 });
-}
-
-function triedOn(before, live) {
-  const request = requestFor(live);
-  return withAdvised(before, timingAt(request.current, request.environment), request);
+/** Returns Live's settings, with the environment that the Advisor takes from them and Try it live gives back. */
+function throughAdvisor(live) {
+  // The Advisor assumes another network and disk than Live, so both are stated.
+  const stated = { ...changedOnLive(live), latency: live.latency, persist: describeCluster(live).persist };
+  const tried = withAdvised(FIRST_SETTINGS, {}, inputsOf(stated));
+  const keys = Object.keys(environmentSettingsSchema.shape);
+  return { ...live, ...Object.fromEntries(keys.map((key) => [key, tried[key]])) };
 }
 
 /** Each route takes Live's settings to another screen, and returns its figures and what it says that it left out. */
 const ROUTES = {
   Live: (live) => [onLive(live), []],
-  'the Advisor that follows Live': (live) => [
-    figuresOf(describeAdvised(requestFor(live))),
-    timingRemarks(live),
-  ],
-  'Try it live': (live) => [onLive(triedOn(live, live)), timingRemarks(live)],
-  'Try it live after a reset': (live) => [onLive(triedOn(FIRST_SETTINGS, live)), timingRemarks(live)],
+  'the Advisor that follows Live, and Try it live': (live) => [onLive(throughAdvisor(live)), []],
   'a new sweep': (live) => {
     const cell = cellExperiments(readDraft(withLive(NEW_SWEEP, live)).sweep).find(
       ({ cluster }) => cluster.electionTimeoutMaxMs === live.electionTimeoutMaxMs,
@@ -299,7 +291,6 @@ const ROUTES = {
 
 /** Per setting, the routes that cannot take it. They must say so, and every other route must give equal figures. */
 const NAMED_BY = {
-  nodeTimeouts: ['the Advisor that follows Live', 'Try it live', 'Try it live after a reset'],
   leaseReads: ['a new sweep'],
   clients: ['a new sweep'],
 };

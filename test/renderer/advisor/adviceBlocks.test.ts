@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { inputsOf } from '../../../src/shared/predict/statedEnvironment';
 import { adviceEvidence, adviceTrade } from '../../../src/shared/blocks/adviceBlocks';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { fakeAdvice } from '../fakeAdvice';
 
 it('an alternative goal is listed if its setting differs from the recommendation, even in heartbeat', () => {
-  const { environment } = inputsOf(FIRST_ENVIRONMENT);
+  const { environment } = inputsOf({});
   const advice = fakeAdvice({ goal: DEFAULT_GOAL, environment, seed: 1 });
   const { recommended } = advice;
   const alternatives = [
@@ -23,7 +23,7 @@ it.each([
   [{ checkQuorum: true, leasesOnly: true }, true],
   [{ checkQuorum: true }, false],
 ])('with %j, the window names the view of failures, and no command: %s', (switches, isWarned) => {
-  const environment = { ...inputsOf(FIRST_ENVIRONMENT).environment, ...switches };
+  const environment = { ...inputsOf({}).environment, ...switches };
   const said = JSON.stringify(adviceTrade(fakeAdvice({ goal: DEFAULT_GOAL, environment, seed: 1 })));
   expect(/blocks every write.*“Failures” on Live/.test(said)).toBe(isWarned);
   expect(said).not.toContain('raft-lab');

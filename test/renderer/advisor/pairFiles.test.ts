@@ -1,7 +1,7 @@
 // @module-tag slow
 import { beforeEach, expect, it } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
-import { inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { inputsOf } from '../../../src/shared/predict/statedEnvironment';
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { eventually } from '../../eventually';
@@ -35,11 +35,11 @@ it('the Advisor uses and stores the loss and the episode of a pair until its rou
   const open = await start({ screen: 'advisor' });
   await click(open.button('etcd'));
   const advisor = useAdvisorStore();
-  await click(open.button('Sites'));
+  await click(open.button(/^Sites: /));
   await load(open.field('us-east – london'), lossy(70));
   await load(open.field('london – singapore'), withEpisode(170));
   await click(open.button('Apply'));
-  const stored = windowPreferencesSchema.parse({ advisor: advisor.inputs }).advisor!.form;
+  const stored = windowPreferencesSchema.parse({ advisor: advisor.inputs }).advisor!.environment;
   expect(inputsOf(stored)).toMatchObject({
     environment: { loss: ONE_WAY_LOSS },
     evidence: {
@@ -48,7 +48,7 @@ it('the Advisor uses and stores the loss and the episode of a pair until its rou
       betweenSites: ['measured', 'assumed'],
     },
   });
-  await click(open.button('Sites'));
+  await click(open.button(/^Sites: /));
   await type(open.field('us-east – london'), '70');
   await click(open.button('Apply'));
   expect(advisor.request.environment.loss).toBe(0);

@@ -1,10 +1,9 @@
 // @module-tag slow
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
-import { FIRST_ENVIRONMENT } from '../../../src/renderer/state/advisor/environment';
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
+import { click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { eventually } from '../../eventually';
 import { useSmallSamples } from '../../tools/advisor/smallSamples';
@@ -42,7 +41,7 @@ async function paste(text: string): Promise<void> {
 }
 
 async function load(label: string, text: string): Promise<void> {
-  const input = document.querySelector(`input[aria-label="${label} measurements"]`)!;
+  const input = open.field(label).parentElement!.querySelector('input[type="file"]')!;
   Object.defineProperty(input, 'files', { value: [new File([text], 'measured.txt')], configurable: true });
   input.dispatchEvent(new Event('change'));
   await eventually(() => {
@@ -63,10 +62,10 @@ it('the advisor asks for the system first, and recommends keeping etcd’s defau
 
 it('the advisor lowers timeouts only if a goal is entered, even one that equals the default', async () => {
   await chooseEtcd();
-  expect(open.field('Downtime, p99').value).toBe('');
-  await enter('Downtime, p99', '500');
+  expect(open.field('Downtime goal').value).toBe('');
+  await enter('Downtime goal', '500');
   expect(open.text()).toContain('You can lower the timeouts');
-  await enter('Downtime, p99', '');
+  await enter('Downtime goal', '');
   expect(open.text()).toContain('Keep the defaults');
 });
 
@@ -94,14 +93,14 @@ it('the advisor judges a pasted configuration, and gives no verdict on an unread
 
 it('the advisor loads disk delays from a file, stores them, and labels them measured until removed', async () => {
   await chooseEtcd();
-  await load('Disk', `${'2\n'.repeat(500)}2500\n`);
+  await load('Disk write', `${'2\n'.repeat(500)}2500\n`);
   expect(open.text()).toMatch(/Raise the timeouts.*measured disk/);
   const { inputs } = useAdvisorStore();
   expect(windowPreferencesSchema.parse({ advisor: (await open.lab.preferences()).advisor }).advisor).toEqual(
     inputs,
   );
-  await click(open.button('Remove the disk file'));
-  await enter('Durable write, p99', '20');
+  await enter('Disk write', '');
+  await enter('Disk write, p99', '20');
   expect(open.text()).toMatch(/Keep the defaults.*entered disk/);
 });
 
@@ -109,23 +108,22 @@ it('the advisor uses the slowest of fio jobs that differ, and offers the others'
   const job = (pid: number, us: number): string =>
     `wal: (groupid=0, jobs=1): err= 0: pid=${pid}\nsync percentiles (usec):\n | 50.00th=[${us}], 99.00th=[${2 * us}]\n`;
   await chooseEtcd();
-  await load('Disk', job(1, 400) + job(2, 29_000));
+  await load('Disk write', job(1, 400) + job(2, 29_000));
   expect(open.text()).toContain('Fix the slow disk');
-  await choose('Measurement', 'job 1 (wal): median 0.40 ms');
+  await click(open.button('Choose another'));
+  await click(open.button(/^job 1 \(wal\): median 0.40 ms/));
   await answered();
   expect(open.text()).toMatch(/etcd: Keep the defaults.*measured disk/);
-  await choose('Measurement', 'job 2');
-  await answered();
-  expect(open.text()).toContain('Fix the slow disk');
-  await click(open.button('Remove the disk file'));
-  expect(open.text()).not.toContain('job 1 (wal)');
+  expect(texts('.form p')).toEqual([expect.stringMatching(/^Disk measured.txt/)]);
+  await enter('Disk write', '');
+  expect(texts('.form p')).toEqual([]);
 });
 
 it('the advisor names the field that takes an episode of slow pings, and remembers the episode', async () => {
   const ping = (at: number): string =>
     `64 bytes from a: icmp_seq=${at} ttl=64 time=${at >= 200 && at < 203 ? 910 : 10} ms`;
   await chooseEtcd();
-  await load('Network', Array.from({ length: 500 }, (_, at) => ping(at)).join('\n'));
+  await load('Latency, one way', Array.from({ length: 500 }, (_, at) => ping(at)).join('\n'));
   expect(open.text()).toMatch(/3 pings in a row.*900 ms as Stall to survive/);
   expect(windowPreferencesSchema.parse({ advisor: (await open.lab.preferences()).advisor }).advisor).toEqual(
     useAdvisorStore().inputs,
@@ -147,7 +145,7 @@ it('the advisor names the servers whose settings differ', async () => {
 it('the advisor measures a setting on real etcd, in the environment of the advice', async () => {
   await chooseEtcd();
   const places = parsePlaces('us-east+us-east+london')!;
-  useAdvisorStore().form = { ...FIRST_ENVIRONMENT, places };
+  useAdvisorStore().environment = { places };
   await paste('heartbeat-interval=250 election-timeout=2500');
   await click(open.button('Test'));
   await click(open.button('Measure on etcd'));
@@ -206,14 +204,14 @@ it('the advisor starts with three inputs, and the folded ones state their values
     'Elections observed',
   ]);
   await enter('Stall to survive', '1500');
-  await enter('Durable write, p99', '40');
-  await enter('Round trip, median', '2');
-  await enter('Mean stall duration', '40');
+  await enter('Disk write, p99', '40');
+  await enter('Latency, one way', '1');
+  await enter('Stall duration', 'exponential:40');
   expect(texts('.form summary span')).toEqual([
     'up to 1 spurious election per day',
     'survive a stall of 1500 ms',
     '5 nodes (assumed)',
-    'round trip 2 ms, p99 4 ms (median entered, tail assumed)',
+    'round trip 2 ms, p99 2 ms (entered)',
     'loss 0% (assumed)',
     'writes 1 ms, p99 40 ms (entered)',
     'stalls 24 per day (assumed)',
@@ -241,7 +239,7 @@ it('the advisor has one main action, which follows the verdict', async () => {
   expect(writeText.mock.calls).toEqual([
     ['--heartbeat-interval=300 --election-timeout=3000 --pre-vote=true'],
   ]);
-  await enter('Downtime, p99', '2000');
+  await enter('Downtime goal', '2000');
   expect(texts('.advisor .primary')).toEqual(['Diagnose your logs']);
   await click(open.button('Diagnose your logs'));
   expect(location.hash).toBe('#/diagnose');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toValue } from 'vue';
 import { diagnosedInputs } from '../../../src/renderer/state/advisor/diagnosedInputs';
-import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { inputsOf } from '../../../src/shared/predict/statedEnvironment';
 import { historyOfLogs } from '../../../src/renderer/state/diagnosis/electionHistory';
 import { clockAxis } from '../../../src/renderer/widgets/charts/period';
 import { wonTerms } from '../../../src/renderer/widgets/charts/wonTerms';
@@ -44,9 +44,9 @@ it('the terms chart explains why it is empty for some logs', () => {
 
 it('a diagnosis passes its measured stalls to the Advisor in a storable form', () => {
   const diagnosis = diagnosisOf(findingsOf([stalled(1200), stalled(1500)], lasting(3 * HOUR_MS)));
-  const before = { goal: DEFAULT_GOAL, form: FIRST_ENVIRONMENT, presentKeys: { consul: 'kept' } };
+  const before = { goal: DEFAULT_GOAL, presentKeys: { consul: 'kept' } };
   const inputs = diagnosedInputs(diagnosis, before)!;
-  const { environment, evidence } = inputsOf(inputs.form);
+  const { environment, evidence } = inputsOf(inputs.environment);
   expect(evidence.sources).toMatchObject({ stalls: 'measured', stallRate: 'measured', persist: 'assumed' });
   expect(environment.stalls).toEqual(diagnosis.remedy.advice!.request.environment.stalls);
   expect(windowPreferencesSchema.parse({ advisor: inputs }).advisor?.presentKeys.consul).toBe('kept');

@@ -320,7 +320,7 @@ describe('after a restart', () => {
     const first = await live({ storage });
     await press('Advisor');
     await press('etcd');
-    await type(first.field('Downtime, p99'), '750');
+    await type(first.field('Downtime goal'), '750');
     await press('Experiments');
     await type(first.field('Name'), '');
     await first.pass(500);

@@ -33,9 +33,9 @@ it('advice is applied to the live cluster even while a switch to another system 
   await showMoreSettings();
   await choose('System', 'etcd');
   await click(button('Advisor'));
-  await click(button('My own implementation'));
+  await click(button('etcd'));
   await settle();
   await click(button('Try it live'));
-  expect(lastCall('retune')).toMatchObject({ electionTimeoutMinMs: 400, electionTimeoutMaxMs: 600 });
+  expect(lastCall('retune')).toMatchObject({ electionTimeoutMinMs: 900, electionTimeoutMaxMs: 1900 });
   expect(text()).not.toContain('requires a new cluster');
 });

@@ -133,7 +133,7 @@ describe('a toast’s Undo', () => {
       advisor: [
         advisor.reset,
         () => {
-          advisor.stateGoal('splitVotes', 0.02);
+          advisor.observe('etcd', 2);
         },
       ],
       sweep: [

@@ -1,9 +1,7 @@
 <script setup lang="ts">
-import { Check, ChevronDown, Copy, FileSearch, FlaskConical, Radio, Server } from '@lucide/vue';
+import { Check, ChevronDown, Copy, FileSearch, Radio, Server } from '@lucide/vue';
 import { computed, type Component } from 'vue';
 import { judgedSettings } from '../../../shared/blocks/adviceBlocks';
-import type { Timing } from '../../../shared/cluster/settings';
-import type { Advice } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import type { SystemSetting } from '../../../shared/systems/system';
@@ -16,21 +14,15 @@ import MenuItem from '../../widgets/ui/MenuItem.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import UiMenu from '../../widgets/ui/UiMenu.vue';
 import { useCopying } from '../../widgets/ui/useCopying';
-import { useCurrentAdvice } from './useCurrentAdvice';
 
 /** The next step after an advice as one button, and a menu that tests each setting on real nodes. */
-const props = defineProps<{ advice: Advice | SystemAdvice }>();
+const props = defineProps<{ advice: SystemAdvice }>();
 const advisor = useAdvisorStore();
 const view = useViewStore();
 const { copied, copy } = useCopying();
 const toasts = useToastStore();
-const { waiting, whenCurrent } = useCurrentAdvice();
-
-type Which = 'present' | 'advised';
 
 interface Step {
-  /** Identifies the step across advice for different inputs. */
-  readonly id: string;
   readonly title: string;
   readonly about: string;
   readonly icon: Component;
@@ -39,25 +31,16 @@ interface Step {
   readonly run: () => unknown;
 }
 
-const tryLive = (timing: Timing, of: Which): Step => ({
-  id: `try ${of}`,
+const tryLive = (setting: SystemSetting): Step => ({
   title: 'Try it live',
-  about: 'Gives the live cluster this timing and the environment: nodes, network, disk, stalls and load.',
+  about:
+    'Replaces the settings on Live with this timing and the environment: nodes, network, disk and stalls.',
   icon: Radio,
-  blocked: whyNotRunnable(timing) ?? advisor.blocked,
-  run: () => advisor.tryLive(timing),
+  blocked: whyNotRunnable(setting.timing) ?? advisor.blocked,
+  run: () => advisor.tryLive(setting),
 });
 
-const measureLive = (timing: Timing, of: Which): Step => ({
-  id: `measure ${of}`,
-  title: `Measure ${advisor.nextTrials(timing)} crashes`,
-  about: 'Times the failovers of the built-in nodes, with the environment’s writes and client load.',
-  icon: FlaskConical,
-  blocked: whyNotRunnable(timing) ?? advisor.uncheckable,
-  run: () => advisor.measureLive(timing),
-});
-
-function measureMembers({ system, request }: SystemAdvice, setting: SystemSetting, of: Which): Step[] {
+function measureMembers({ system, request }: SystemAdvice, setting: SystemSetting): Step[] {
   const members = advisor.membersWith(system, setting);
   if (members === null) return [];
   const { name } = SYSTEMS[system];
@@ -69,18 +52,15 @@ function measureMembers({ system, request }: SystemAdvice, setting: SystemSettin
     .join(' ');
   const run = () => advisor.measureMembers(members);
   const blocked = whyNotRunnable(setting.timing) ?? advisor.blocked;
-  return [{ id: `members ${of}`, title: `Measure on ${name}`, about, icon: Server, blocked, run }];
+  return [{ title: `Measure on ${name}`, about, icon: Server, blocked, run }];
 }
 
 const main = computed((): Step => {
-  const { advice } = props;
-  if (!('verdict' in advice)) return tryLive(advice.timing, 'advised');
-  const { change, verdict, present, description } = advice;
+  const { change, verdict, present, description } = props.advice;
   const first = change[0]?.setting.text;
   if (first !== undefined) {
     const what = change.length === 1 ? 'the new settings' : `step 1 of ${change.length}`;
     return {
-      id: 'copy',
       title: `${copied.value === first ? 'Copied' : 'Copy'} ${what}`,
       about: `For ${description.place}. Rollout, below, says how to apply the change.`,
       icon: copied.value === first ? Check : Copy,
@@ -88,41 +68,39 @@ const main = computed((): Step => {
       run: () => copy(first),
     };
   }
-  if (['keep', 'adjust', 'relax-goals'].includes(verdict)) return tryLive(present.setting.timing, 'present');
+  if (['keep', 'adjust', 'relax-goals'].includes(verdict)) return tryLive(present.setting);
   const about = 'Opens Diagnose, which finds the cause of each election in your logs.';
   const run = () => (view.screen = 'diagnose');
-  return { id: 'diagnose', title: 'Diagnose your logs', about, icon: FileSearch, blocked: null, run };
+  return { title: 'Diagnose your logs', about, icon: FileSearch, blocked: null, run };
 });
 
-const groups = computed(() => {
-  const { advice } = props;
-  if (!('verdict' in advice))
-    return [{ title: 'Recommended', steps: [measureLive(advice.timing, 'advised')] }];
-  return judgedSettings(advice)
+const groups = computed(() =>
+  judgedSettings(props.advice)
     .toReversed()
-    .map(({ title, judged }) => {
-      const { setting } = judged;
-      const of = judged === advice.present ? 'present' : 'advised';
-      const steps = [tryLive(setting.timing, of), measureLive(setting.timing, of)];
-      return { title, steps: [...steps, ...measureMembers(advice, setting, of)] };
-    });
-});
+    .map(({ title, judged: { setting } }) => ({
+      title,
+      steps: [tryLive(setting), ...measureMembers(props.advice, setting)],
+    })),
+);
 
-/** Takes a step of the advice for the present inputs, which may not be the advice on screen yet. */
-function take({ id, title }: Step): void {
-  void whenCurrent(() => {
-    const step = [main.value, ...groups.value.flatMap(({ steps }) => steps)].find((one) => one.id === id);
-    if (step === undefined) toasts.problem(`The advice has changed, and no longer offers “${title}”.`);
-    else if (step.blocked === null) step.run();
-    else toasts.problem(step.blocked);
-  });
+function take({ blocked, run }: Step): void {
+  if (blocked === null) run();
+  else toasts.problem(blocked);
 }
 </script>
 
 <template>
   <div class="actions">
-    <UiButton :icon="main.icon" look="primary" :tip="main.about" :blocked="main.blocked" @click="take(main)">
-      {{ waiting === null ? main.title : 'Waiting for the advice…' }}
+    <!-- The key keeps a held click from reaching a button that now does something else. -->
+    <UiButton
+      :key="main.about"
+      :icon="main.icon"
+      look="primary"
+      :tip="main.about"
+      :blocked="main.blocked"
+      @click="take(main)"
+    >
+      {{ main.title }}
     </UiButton>
     <UiMenu width="340px">
       <template #trigger>

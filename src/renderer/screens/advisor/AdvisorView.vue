@@ -3,13 +3,13 @@ import { Compass, LoaderCircle, RefreshCw, Square, TriangleAlert } from '@lucide
 import { computed, onMounted } from 'vue';
 import AdvisorForm from './AdvisorForm.vue';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
-import RangeVerdict from './RangeVerdict.vue';
 import SystemChooser from './SystemChooser.vue';
 import SystemVerdict from './SystemVerdict.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import UiButton from '../../widgets/ui/UiButton.vue';
+import { useHeldClick } from '../../widgets/ui/useHeldClick';
 
-/** This screen judges a known system's configuration, or recommends timeouts for a custom implementation. */
+/** This screen judges a known system's configuration. */
 const advisor = useAdvisorStore();
 const measure = useMeasurementStore();
 /** The button that stops a calculation, or that starts one again. */
@@ -18,26 +18,25 @@ const control = computed(() =>
     ? { title: 'Stop', icon: Square, run: advisor.stop }
     : { title: 'Recalculate', icon: RefreshCw, run: advisor.ask },
 );
+const held = useHeldClick(advisor, () => advisor.isAsked || advisor.ask());
+const progress = computed(() => (held.isWaiting ? 'Waiting for the advice…' : 'Simulating elections…'));
 onMounted(() => {
   advisor.open();
 });
 </script>
 
 <template>
-  <div v-if="advisor.system === null" class="advisor panes"><SystemChooser /></div>
+  <div v-if="advisor.system === null || advisor.request === null" class="advisor panes">
+    <SystemChooser />
+  </div>
   <div v-else class="advisor panes">
-    <AdvisorForm />
+    <AdvisorForm :system="advisor.system" :request="advisor.request" />
     <div class="result" :aria-busy="advisor.busy">
       <template v-if="advisor.advice !== null">
-        <SystemVerdict
-          v-if="'verdict' in advisor.advice"
-          :advice="advisor.advice"
-          :class="{ stale: advisor.stale }"
-        />
-        <RangeVerdict v-else :advice="advisor.advice" :class="{ stale: advisor.stale }" />
+        <SystemVerdict :advice="advisor.advice" :class="{ stale: advisor.stale }" v-on="held.listeners" />
         <div v-if="!advisor.isComplete" class="floating busy flex-row small">
           <p v-if="advisor.busy" class="flex-row" role="status">
-            <LoaderCircle :size="14" class="turning" aria-hidden="true" />{{ advisor.progress }}
+            <LoaderCircle :size="14" class="turning" aria-hidden="true" />{{ progress }}
           </p>
           <UiButton :icon="control.icon" small @click="control.run()">{{ control.title }}</UiButton>
         </div>
@@ -45,7 +44,7 @@ onMounted(() => {
       <section v-else class="card empty empty-state soft">
         <template v-if="advisor.busy">
           <LoaderCircle :size="26" class="turning" aria-hidden="true" />
-          <p role="status">{{ advisor.progress }}</p>
+          <p role="status">{{ progress }}</p>
         </template>
         <template v-else-if="advisor.problem">
           <TriangleAlert :size="26" class="error-text" aria-hidden="true" />
@@ -76,11 +75,6 @@ onMounted(() => {
   display: flex;
   min-width: 0;
   min-height: 0;
-}
-
-.stale {
-  opacity: 0.55;
-  transition: opacity var(--calm);
 }
 
 .empty {

@@ -1,317 +1,116 @@
 <script setup lang="ts">
-import { Radio } from '@lucide/vue';
 import { computed } from 'vue';
-import { MAX_NODES } from '../../../shared/basics/ids';
-import { MAX_WRITES_PER_SECOND } from '../../../shared/cluster/machineSettings';
-import type { DelayFile } from '../../../shared/delays/delayFile';
-import { medianOf, p99Of, whyNoTail } from '../../../shared/delays/delayTail';
-import { delayInWords } from '../../../shared/delays/delayWords';
-import { hasLatencyLink } from '../../../shared/delays/places';
-import { MOST_LOAD } from '../../../shared/predict/advice';
-import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
+import { threeDigits } from '../../../shared/basics/format';
+import type { DelayFile, DelayRole } from '../../../shared/delays/delayFile';
+import { ASSUMED_WRITES_PER_SECOND, FEWEST_NODES, MAX_LOSS } from '../../../shared/predict/advice';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
-import type { InputName } from '../../../shared/predict/evidence';
-import { useAdvisorStore } from '../../state/advisor/advisorStore';
-import NumberField from '../../widgets/ui/NumberField.vue';
-import PlacesButton from '../../widgets/ui/PlacesButton.vue';
-import { RATE_NOTES, WRITE_LIMITS } from '../../widgets/ui/settingField';
-import SwitchRow from '../../widgets/ui/SwitchRow.vue';
-import TraitFields from '../../widgets/ui/TraitFields.vue';
-import UiButton from '../../widgets/ui/UiButton.vue';
 import {
-  ENVIRONMENTS,
+  assumptionsOf,
   inputsOf,
-  withEntered,
-  withPlaces,
-  withPreset,
-  withRoundTrip,
-  withRoundTripP99,
-  withStall,
-  withWrite,
-  type EnvironmentForm,
-} from '../../state/advisor/environment';
-import MeasurementFiles from './MeasurementFiles.vue';
+  type EnvironmentSettings,
+  type LoadedFile,
+} from '../../../shared/predict/statedEnvironment';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import { ENVIRONMENTS, withChange, withPreset } from '../../state/advisor/environment';
+import DiskFields from '../../widgets/ui/DiskFields.vue';
+import LinkFields from '../../widgets/ui/LinkFields.vue';
+import NumberField from '../../widgets/ui/NumberField.vue';
+import { numberLimits, settingNumberField } from '../../widgets/ui/settingField';
+import StallFields from '../../widgets/ui/StallFields.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
+import WriteRateField from '../../widgets/ui/WriteRateField.vue';
 
-/** This component edits the deployment environment, filled from a preset, from the live cluster or by hand. */
-const form = defineModel<EnvironmentForm>({ required: true });
-const props = defineProps<{ hasSystem: boolean }>();
+/** This component edits the Advisor's environment with Live's fields. An empty field shows the value that applies. */
 const advisor = useAdvisorStore();
 
-function field<K extends keyof EnvironmentForm>(key: K) {
-  return computed({
-    get: () => form.value[key],
-    set: (value: EnvironmentForm[K]) => {
-      form.value = { ...form.value, [key]: value };
-    },
-  });
-}
-const nodes = computed({
-  get: () => form.value.nodes,
-  set: (value) => {
-    form.value = withEntered({ ...form.value, nodes: Math.round(value) }, 'nodes');
-  },
-});
+const FILE_NAMES = { latency: 'Network', write: 'Disk', stall: 'Stalls' } as const;
 
-/** The files loaded in the Sites dialog since it was last applied. */
-const pairFiles: DelayFile[] = [];
-const places = computed({
-  get: () => form.value.places,
-  set: (value) => (form.value = withPlaces(form.value, value, pairFiles.splice(0))),
+const stated = computed(() => advisor.environment);
+const assumed = computed(() => assumptionsOf(stated.value));
+const servers = computed(() => {
+  const { nodes = assumed.value.nodes, latency = assumed.value.latency, places } = stated.value;
+  return { nodes, latency, places };
 });
+/** The loss and the write rate of the files, or else the assumed ones. */
+const implied = computed(
+  () => inputsOf({ ...stated.value, loss: undefined, writesPerSecond: null }).environment,
+);
 
-function keepPairFile(file: DelayFile): void {
-  checkMeasuredLoss(file.facts);
-  pairFiles.push(file);
+/** The files that were loaded since the last edit. Those of the Sites dialog wait until it is applied. */
+const loaded: LoadedFile[] = [];
+
+function keep(role: DelayRole, { delay, facts, readAs, episode }: DelayFile): void {
+  checkMeasuredLoss(facts);
+  loaded.push({ role, delay, facts, readAs, episode });
 }
 
-const used = computed(() => inputsOf(form.value).environment);
-const files = computed(() => form.value.files ?? {});
-
-/** Returns a field model that reads the effective value, possibly from a file, and marks edits as user-entered. */
-function input(key: keyof EnvironmentForm, name: InputName, get: () => number) {
-  return computed({
-    get,
-    set: (value) => {
-      form.value = withEntered({ ...form.value, [key]: value }, name);
-    },
-  });
+function change(part: EnvironmentSettings): void {
+  advisor.environment = withChange(stated.value, part, loaded.splice(0));
 }
-const roundTrip = computed({
-  get: () => 2 * medianOf(used.value.latency),
-  set: (ms) => (form.value = withRoundTrip(form.value, ms)),
-});
-const roundTripP99 = computed({
-  get: () => (files.value.latency ? 2 * p99Of(used.value.latency) : form.value.roundTripP99Ms),
-  set: (ms) => (form.value = withRoundTripP99(form.value, ms)),
-});
-const roundTripLabel = computed(() =>
-  form.value.places !== null && hasLatencyLink(used.value) ? 'Within a site' : 'Round trip',
-);
-const persist = computed({
-  get: () => medianOf(used.value.persist),
-  set: (persistMs) => (form.value = withWrite(form.value, { persistMs })),
-});
-const persistP99 = computed({
-  get: () => (files.value.write ? p99Of(used.value.persist) : form.value.persistP99Ms),
-  set: (persistP99Ms) => (form.value = withWrite(form.value, { persistP99Ms })),
-});
-const writeRate = input(
-  'writesPerSecond',
-  'writeRate',
-  () =>
-    describeAdvised({ environment: { ...used.value, ...(props.hasSystem && { clientLoadPerSecond: 0 }) } })
-      .writesPerSecond,
-);
-const loss = input('lossPercent', 'loss', () => 100 * used.value.loss);
-const stallsPerDay = input('stallsPerDay', 'stallRate', () => used.value.stalls.perDay);
-const stall = computed({
-  get: () => (form.value.copiedStall ? medianOf(form.value.copiedStall) : form.value.stallMs),
-  set: (ms) => (form.value = withStall(form.value, ms)),
-});
-const stallField = computed(() =>
-  form.value.copiedStall
-    ? {
-        label: 'Stall duration',
-        tip: `As on Live: ${delayInWords(form.value.copiedStall)}. The field has the median.`,
-      }
-    : {
-        label: 'Mean stall duration',
-        tip: 'The mean of an exponential distribution: 1% of stalls exceed 4.6 times the mean, and one in a million exceeds 14 times.',
-      },
-);
-const load = computed({
-  get: () => form.value.clientLoadPerSecond ?? 0,
-  set: (clientLoadPerSecond) => (form.value = { ...form.value, clientLoadPerSecond }),
-});
-const preVote = field('preVote');
-const checkQuorum = computed({
-  get: () => form.value.checkQuorum,
-  set: (isOn) => (form.value = { ...form.value, checkQuorum: isOn, leasesOnly: undefined }),
-});
-
-const unusedTails = computed(() =>
-  [
-    { name: 'round trip', reason: whyNoTail(roundTrip.value, roundTripP99.value) },
-    { name: 'durable write', reason: whyNoTail(persist.value, persistP99.value) },
-  ].flatMap(({ name, reason }) => (reason === null ? [] : `The p99 ${name} has no effect: ${reason}.`)),
-);
 </script>
 
 <template>
-  <UiButton
-    :icon="Radio"
-    small
-    :tip="
-      hasSystem
-        ? 'Copies the node count, latency, sites, loss, disk and stalls that are set on Live.'
-        : 'Copies the settings on Live: nodes, timeouts, latency, sites, loss, disk, stalls, load, transport, blocking writes, PreVote and CheckQuorum.'
-    "
-    @click="advisor.copyLive()"
-  >
-    From the live cluster
-  </UiButton>
   <div class="button-row" role="group" aria-label="Environment presets">
     <UiButton
       v-for="preset in ENVIRONMENTS"
-      :key="preset.id"
+      :key="preset.name"
       small
       :tip="preset.about"
-      @click="form = withPreset(form, preset)"
+      @click="advisor.environment = withPreset(stated, preset)"
     >
       {{ preset.name }}
     </UiButton>
-    <PlacesButton v-model="places" :nodes="form.nodes" :keep-file="keepPairFile" />
   </div>
-  <MeasurementFiles v-model="form" />
-  <div class="pairs">
-    <span></span><span class="head small faint">median</span><span class="head small faint">p99</span>
-    <span class="label">{{ roundTripLabel }}</span>
+  <div class="field-grid environment">
     <NumberField
-      v-model="roundTrip"
-      :disabled="Boolean(files.latency)"
-      hide-label
-      label="Round trip, median"
-      unit="ms"
-      :min="0"
-      :max="10000"
-      :step="0.5"
-      tip="Round-trip time between two servers. Each direction takes half."
-    />
-    <NumberField
-      v-model="roundTripP99"
-      :disabled="Boolean(files.latency)"
-      hide-label
-      label="Round trip, p99"
-      unit="ms"
-      :min="0"
-      :max="20000"
-      :step="1"
-      tip="1% of round trips take longer. The tail is modelled as lognormal. Once you enter it, round trips between sites get the same excess over their own medians."
-    />
-    <span class="label">Durable write</span>
-    <NumberField
-      v-model="persist"
-      :disabled="Boolean(files.write)"
-      hide-label
-      label="Durable write, median"
-      v-bind="WRITE_LIMITS.median"
-      tip="fsync latency. A candidate syncs once before it requests votes, and each voter before it replies."
-    />
-    <NumberField
-      v-model="persistP99"
-      :disabled="Boolean(files.write)"
-      hide-label
-      label="Durable write, p99"
-      v-bind="WRITE_LIMITS.p99"
-      tip="1% of writes take longer."
-    />
-  </div>
-  <p v-for="remark in unusedTails" :key="remark" class="remark small warning-text" role="status">
-    {{ remark }}
-  </p>
-  <div class="field-grid">
-    <NumberField
-      v-model="writeRate"
-      label="Write rate"
-      :note="hasSystem ? undefined : RATE_NOTES.writeRate"
-      unit="/s"
-      :min="0"
-      :max="MAX_WRITES_PER_SECOND"
-      :step="10"
-      tip="Log syncs per second on each server. At higher rates, slow syncs depose the leader more often."
-    />
-    <NumberField
-      v-if="!hasSystem"
-      v-model="load"
-      label="Client load"
-      :note="RATE_NOTES.load"
-      unit="/s"
-      :min="0"
-      :max="MOST_LOAD"
-      :step="1"
-      :tip="`Commands reset the followers’ timers, so a crash is noticed later. A prediction simulates at most ${MOST_LOAD} per second.`"
-    />
-    <NumberField
-      v-model="loss"
-      label="Message loss"
-      unit="%"
-      :min="0"
-      :max="50"
-      :step="0.01"
-      tip="Each message is lost independently. Systems that use TCP retransmit it."
-    />
-    <NumberField
-      v-model="stallsPerDay"
-      label="Daily stalls per node"
-      unit=""
-      :min="0"
-      :max="1000000"
-      :step="1"
-      tip="How often a node stalls: garbage collection, a full disk queue, a busy CPU. Stalls are the usual reason a leader is deposed."
-    />
-    <NumberField
-      v-if="!files.stall"
-      v-model="stall"
-      v-bind="stallField"
-      unit="ms"
-      :min="0"
-      :max="60000"
-      :step="5"
-    />
-    <NumberField
-      v-model="nodes"
+      :model-value="servers.nodes"
+      v-bind="numberLimits('nodes')"
       label="Nodes"
-      unit=""
-      whole
-      :min="3"
-      :max="MAX_NODES"
-      :step="1"
+      :min="FEWEST_NODES"
+      :optional="String(assumed.nodes)"
+      :empty="stated.nodes === undefined"
       tip="Number of voting servers."
+      @enter="change({ nodes: $event ?? undefined })"
     />
-  </div>
-  <div v-if="!hasSystem" class="traits">
-    <TraitFields :traits="form" @change="form = { ...form, ...$event }" />
-  </div>
-  <div v-if="!hasSystem" class="switches">
-    <SwitchRow
-      v-model="preVote"
-      label="PreVote"
-      tip="A node checks that it could win before it starts an election. Protects the leader only when combined with CheckQuorum."
+    <LinkFields
+      :servers="servers"
+      :assumed="assumed.latency"
+      :keep-file="(file) => keep('latency', file)"
+      @change="change"
     />
-    <SwitchRow
-      v-model="checkQuorum"
-      label="CheckQuorum"
-      tip="Voters in contact with their leader ignore candidates, and a leader that loses contact with a majority steps down."
+    <NumberField
+      :model-value="100 * (stated.loss ?? implied.loss)"
+      v-bind="settingNumberField('loss')"
+      :max="100 * MAX_LOSS"
+      :optional="threeDigits(100 * implied.loss)"
+      :empty="stated.loss === undefined"
+      @enter="change({ loss: $event === null ? undefined : $event / 100 })"
     />
+    <DiskFields
+      :machines="stated"
+      :assumed="assumed.persist"
+      :keep-file="(file) => keep('write', file)"
+      @change="change"
+    />
+    <WriteRateField
+      :machines="stated"
+      :assumed="implied.writesPerSecond ?? ASSUMED_WRITES_PER_SECOND"
+      @change="change"
+    />
+    <StallFields :machines="stated" :keep-file="(file) => keep('stall', file)" @change="change" />
   </div>
+  <p v-for="({ role, readAs }, at) in stated.files" :key="at" class="small soft">
+    <strong>{{ FILE_NAMES[role] }}</strong> {{ readAs }}
+  </p>
 </template>
 
 <style scoped>
-.remark {
+.environment {
+  --field-width: 162px;
+}
+
+p {
   line-height: 1.4;
-}
-
-.traits {
-  display: grid;
-  grid-template-columns: minmax(max-content, 1fr) minmax(0, 170px);
-  align-items: center;
-  gap: 6px;
-}
-
-.pairs {
-  display: grid;
-  grid-template-columns: minmax(max-content, 1fr) repeat(2, minmax(0, 82px));
-  align-items: center;
-  gap: 5px 8px;
-}
-
-.head {
-  text-align: right;
-}
-
-.switches {
-  display: grid;
-  grid-template-columns: 1fr 1fr;
-  gap: 18px;
+  overflow-wrap: anywhere;
 }
 </style>

@@ -1,7 +1,5 @@
 <script setup lang="ts">
-import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStore';
-
-const advisor = useAdvisorStore();
+import { chooseSystem, SYSTEM_CHOICES } from './systemChoices';
 </script>
 
 <template>
@@ -17,7 +15,7 @@ const advisor = useAdvisorStore();
         type="button"
         class="button"
         :class="{ wide: value === 'own' }"
-        @click="advisor.system = value"
+        @click="chooseSystem(value)"
       >
         {{ name }}
       </button>

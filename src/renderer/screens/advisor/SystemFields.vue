@@ -2,30 +2,30 @@
 import { computed, useId } from 'vue';
 import { duration } from '../../../shared/basics/format';
 import { MAX_NODES } from '../../../shared/basics/ids';
+import { FEWEST_NODES, type AdviceRequest } from '../../../shared/predict/advice';
 import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
-import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStore';
-import { withEntered } from '../../state/advisor/environment';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import { useLabStore } from '../../state/cluster/labStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
+import { chooseSystem, SYSTEM_CHOICES } from './systemChoices';
 
+const props = defineProps<{ system: SystemId; request: AdviceRequest }>();
 const advisor = useAdvisorStore();
 const lab = useLabStore();
 const id = useId();
-const system = computed(() => advisor.request.system);
 const text = computed<string>({
-  get: () => (system.value === undefined ? '' : (advisor.presentKeys[system.value] ?? '')),
+  get: () => advisor.inputs.presentKeys[props.system] ?? '',
   set: (pasted) => {
-    if (system.value === undefined) return;
     // The request for advice fails for the same reasons, and reports them.
-    adoptSize(system.value, pasted, text.value).catch(() => undefined);
-    advisor.presentKeys = { ...advisor.presentKeys, [system.value]: pasted };
+    adoptSize(props.system, pasted, text.value).catch(() => undefined);
+    advisor.configure(props.system, pasted);
   },
 });
 
 const observedTip = computed(() => {
-  const forMs = advisor.request.evidence?.observed?.forMs;
+  const forMs = props.request.evidence?.observed?.forMs;
   return forMs === undefined
     ? 'Unplanned elections with the current configuration, averaged over several days. This overrides the model.'
     : `Counted over ${duration(forMs, 'coarse')}, which leaves the rate uncertain. A rate that you type counts as exact.`;
@@ -38,52 +38,51 @@ let adopted: number | null = null;
 async function adoptSize(chosen: SystemId, pasted: string, earlier: string): Promise<void> {
   const sizeIn = (present: string): Promise<number | null> =>
     lab.lab().configuredNodes({ system: chosen, present });
-  const typed = advisor.form.nodes;
+  const typed = advisor.environment.nodes;
   const [nodes, before] = await Promise.all([sizeIn(pasted), sizeIn(earlier)]);
-  if (system.value !== chosen || (advisor.form.nodes !== typed && advisor.form.nodes !== adopted)) return;
-  if (nodes === null || nodes === before || nodes < 3 || nodes > MAX_NODES || advisor.form.places !== null)
+  const { environment } = advisor;
+  if (advisor.system !== chosen || (environment.nodes !== typed && environment.nodes !== adopted)) return;
+  if (nodes === null || nodes === before || nodes < FEWEST_NODES || nodes > MAX_NODES || environment.places)
     return;
   adopted = nodes;
-  advisor.form = withEntered({ ...advisor.form, nodes }, 'nodes');
+  advisor.environment = { ...environment, nodes };
 }
 </script>
 
 <template>
   <div class="field-grid system">
     <SelectField
-      :model-value="advisor.system ?? 'own'"
+      :model-value="system"
       label="System"
       :options="SYSTEM_CHOICES"
-      @update:model-value="advisor.system = $event"
+      @update:model-value="chooseSystem"
     />
   </div>
-  <template v-if="system !== undefined">
-    <div v-if="SYSTEMS[system].needs !== null">
-      <label :for="id">Current configuration</label>
-      <textarea
-        :id="id"
-        v-model="text"
-        class="code-field"
-        rows="5"
-        spellcheck="false"
-        placeholder="Paste flags or a whole file. Leave empty for the defaults."
-      ></textarea>
-    </div>
-    <div class="field-grid observed">
-      <NumberField
-        :model-value="advisor.observed[system] ?? 0"
-        label="Elections observed"
-        unit="/day"
-        optional="unknown"
-        :empty="advisor.observed[system] == null"
-        :min="0"
-        :max="MAX_ELECTIONS_PER_DAY"
-        :step="1"
-        :tip="observedTip"
-        @enter="advisor.observe(system, $event)"
-      />
-    </div>
-  </template>
+  <div v-if="SYSTEMS[system].needs !== null">
+    <label :for="id">Current configuration</label>
+    <textarea
+      :id="id"
+      v-model="text"
+      class="code-field"
+      rows="5"
+      spellcheck="false"
+      placeholder="Paste flags or a whole file. Leave empty for the defaults."
+    ></textarea>
+  </div>
+  <div class="field-grid observed">
+    <NumberField
+      :model-value="advisor.inputs.observed[system] ?? 0"
+      label="Elections observed"
+      unit="/day"
+      optional="unknown"
+      :empty="advisor.inputs.observed[system] == null"
+      :min="0"
+      :max="MAX_ELECTIONS_PER_DAY"
+      :step="1"
+      :tip="observedTip"
+      @enter="advisor.observe(system, $event)"
+    />
+  </div>
 </template>
 
 <style scoped>

@@ -12,12 +12,16 @@ import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import BlockList from '../../widgets/blocks/BlockList.vue';
-import AdvicePage from './AdvicePage.vue';
+import TradeOffChart from '../../widgets/curve/TradeOffChart.vue';
+import AdviceActions from './AdviceActions.vue';
 import LiveCheck from './LiveCheck.vue';
 
 const props = defineProps<{ advice: SystemAdvice }>();
 const advisor = useAdvisorStore();
 
+const verdict = computed(() => verdictBlocks(props.advice));
+/** The index of the verdict's lead block, beside which the main action stands. */
+const leadAt = computed(() => verdict.value.findIndex(({ kind }) => kind === 'lead'));
 const settings = computed(() => judgedSettings(props.advice));
 const notes = computed(() => {
   const { about, sources } = SYSTEMS[props.advice.system];
@@ -27,7 +31,25 @@ const notes = computed(() => {
 </script>
 
 <template>
-  <AdvicePage :advice="advice" name="Verdict" :verdict="verdictBlocks(advice)" :notes="notes">
+  <div class="page panes">
+    <section class="card sheet full-row" aria-label="Verdict" aria-live="polite">
+      <BlockList :blocks="verdict.slice(0, leadAt)" />
+      <header>
+        <BlockList :blocks="verdict.slice(leadAt, leadAt + 1)" /><AdviceActions :advice="advice" />
+      </header>
+      <BlockList :blocks="verdict.slice(leadAt + 1)" />
+    </section>
+    <template v-if="SYSTEMS[advice.system].needs !== null">
+      <TradeOffChart
+        v-if="advisor.tradeOff !== null"
+        class="full-row trade-off"
+        :advice="advice"
+        :trade-off="advisor.tradeOff"
+      />
+      <p v-else class="card full-row trade-off soft empty-state">
+        {{ advisor.busy ? 'Simulating other timeouts…' : (advisor.problem ?? 'The chart was stopped.') }}
+      </p>
+    </template>
     <section
       v-for="{ title, judged: { setting }, block } in settings"
       :key="title"
@@ -35,12 +57,30 @@ const notes = computed(() => {
       :class="{ 'full-row': settings.length === 1 }"
       :aria-label="title"
     >
-      <BlockList :blocks="[block]" :narrow="settings.length > 1" :stale="advisor.stale" />
-      <LiveCheck :of="advisor.liveCheck(setting.timing)" :request="advice.request" />
+      <BlockList :blocks="[block]" :narrow="settings.length > 1" />
       <LiveCheck :of="advisor.membersCheck(advice.system, setting)" :request="advice.request" />
     </section>
     <section v-if="advice.leaders.length > 0" class="card sheet full-row" aria-label="Leader placement">
       <BlockList :blocks="siteSections(advice.leaders)" />
     </section>
-  </AdvicePage>
+    <section class="card sheet full-row" aria-label="Notes"><BlockList :blocks="notes" /></section>
+  </div>
 </template>
+
+<style scoped>
+.page {
+  grid-auto-rows: max-content;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  min-width: 0;
+  overflow-y: auto;
+}
+
+.sheet > header {
+  flex-wrap: nowrap;
+  gap: 12px;
+}
+
+.trade-off {
+  height: clamp(230px, 34vh, 340px);
+}
+</style>

@@ -1,15 +1,13 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { Advice, AdviceRequest } from '../../../shared/predict/advice';
+import type { AdviceRequest } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../../shared/predict/tradeOff';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { messageOf } from '../../../shared/basics/errors';
-import type { ClusterSettings, Timing } from '../../../shared/cluster/settings';
 import { isMeasured, type WantedCluster } from '../../../shared/cluster/wantedCluster';
-import { systemIdSchema, SYSTEMS, type SystemId } from '../../../shared/systems';
+import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import type { SystemSetting } from '../../../shared/systems/system';
-import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { same } from '../../../shared/basics/same';
@@ -19,23 +17,17 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { NO_FAULTS } from '../../../shared/pools/setup';
 import { diagnosedInputs } from './diagnosedInputs';
-import { checkedBy, checkedOn } from './liveCheck';
+import { checkedOn } from './liveCheck';
 import { rangeOrigin } from './rangeOrigin';
 import { advisedMembers, triedRemarks, withAdvised } from './triedOnLive';
 import type { Measurement } from '../measurement/measurement';
 import { asMeasured, DEFAULT_OPTIONS, requestOf } from '../measurement/options';
-import { useAdvisorInputs, type SystemChoice } from './useAdvisorInputs';
+import { useAdvisorInputs } from './useAdvisorInputs';
 
 /** Advice is requested this long after the last change of the form, ms. */
 const ASK_AFTER_MS = 350;
-/** Number of real leader crashes in the first check of a recommendation. A repeat uses more, to resolve the p99. */
+/** Number of real leader crashes in the check of a setting. */
 export const CHECK_TRIALS = 100;
-const THOROUGH_TRIALS = 1000;
-
-export const SYSTEM_CHOICES: readonly { readonly value: SystemChoice; readonly name: string }[] = [
-  ...systemIdSchema.options.map((value) => ({ value, name: SYSTEMS[value].name })),
-  { value: 'own', name: 'My own implementation' },
-];
 
 export const useAdvisorStore = defineStore('advisor', () => {
   const lab = useLabStore();
@@ -45,15 +37,13 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const view = useViewStore();
   const given = useAdvisorInputs();
   const { inputs, system, request } = given;
-  const advice = shallowRef<Advice | SystemAdvice | null>(null);
+  const advice = shallowRef<SystemAdvice | null>(null);
   /** The trade-off of `advice`, which arrives after it; null until then. */
   const tradeOff = shallowRef<TradeOff | null>(null);
   const problem = ref<string | null>(null);
   const stopped = ref(false);
   /** The advice request in flight, or null. Responses to older requests are dropped. */
   const pending = shallowRef<AdviceRequest | null>(null);
-  /** Preliminary recommendation text, shown while the simulations for the pending request run; null if none yet. */
-  const early = shallowRef<string | null>(null);
   let timer: ReturnType<typeof setTimeout> | null = null;
 
   const busy = computed(() => pending.value !== null);
@@ -66,20 +56,15 @@ export const useAdvisorStore = defineStore('advisor', () => {
 
   async function ask(): Promise<void> {
     cancelTimer();
-    if (lab.connection.kind !== 'connected' || system.value === null) return;
     const question = request.value;
+    if (lab.connection.kind !== 'connected' || question === null) return;
     pending.value = question;
-    early.value = null;
     problem.value = null;
     stopped.value = false;
     try {
-      if (question.system === undefined) {
-        const { warnings, trade } = await lab.lab().adviseRange(question);
-        if (pending.value !== question) return;
-        early.value = [...warnings, trade].join(' ');
-      }
       const answer = await lab.lab().advise(question);
       if (pending.value !== question) return;
+      if (!('verdict' in answer)) throw new Error('The lab gave no verdict on this system.');
       [advice.value, tradeOff.value] = [answer, null];
       const traded = await lab.lab().adviseTradeOff(question);
       if (pending.value === question) tradeOff.value = traded;
@@ -152,30 +137,6 @@ export const useAdvisorStore = defineStore('advisor', () => {
   /** Reason why advice cannot be applied to the live cluster now, or null if it can. */
   const blocked = computed(applying.blocked);
 
-  /**
-   * Reason why advice cannot be checked live now, or null. Per-node and per-link conditions would distort the check.
-   */
-  const uncheckable = computed(() => {
-    const cluster = tuning.running;
-    if (blocked.value !== null || cluster === null || measure.own === null) return blocked.value;
-    if (cluster.nodes !== advice.value?.request.environment.nodes) return null;
-    const own = nonDefaultConditions(measure.own, cluster.nodes);
-    return own.length === 0
-      ? null
-      : `The check needs all nodes running and configured identically. Currently: ${own.join(', ')}.`;
-  });
-
-  /** Returns the recent measurement of real leader crashes with this timing in the advice's environment, or null. */
-  function liveCheck(timing: Timing): Measurement | null {
-    const request = advice.value?.request;
-    return request === undefined ? null : checkedBy({ timing, request }, [measure.current, measure.before]);
-  }
-
-  /** Returns the number of leader crashes for the next live check of this timing: more once a check has finished. */
-  function nextTrials(timing: Timing): number {
-    return liveCheck(timing)?.state === 'done' ? THOROUGH_TRIALS : CHECK_TRIALS;
-  }
-
   /** Returns a cluster of `system` with this setting in the advice's environment; null if unsupported or no advice. */
   function membersWith(system: SystemId, setting: SystemSetting): WantedCluster | null {
     if (advice.value === null || !isMeasured(system)) return null;
@@ -204,44 +165,18 @@ export const useAdvisorStore = defineStore('advisor', () => {
     );
   }
 
-  /** Explains how a system's setting maps to this timing. Returns null if the timing is not from such a setting. */
-  function originOf(timing: Timing): string | null {
-    const shown = advice.value;
-    if (shown === null || !('system' in shown)) return null;
-    const judged = [shown.present, shown.advised].find(({ setting }) => same(setting.timing, timing));
-    return judged === undefined ? null : rangeOrigin(SYSTEMS[shown.system].name, judged.setting);
-  }
-
-  /** Gives the live cluster this timing and the advice's environment, and says so. Resolves to null if it fails. */
-  async function applyAdvised(timing: Timing, request: AdviceRequest): Promise<ClusterSettings | null> {
-    const before = tuning.running ?? tuning.settings;
-    const after = withAdvised(before, timing, request);
-    const message = [
-      originOf(timing) ?? [],
-      'The live cluster now has the Advisor’s timing and environment.',
-      triedRemarks(before, after, request, measure.goals.splitVotes),
-    ];
-    return (await applying.applyUndoably(message.flat().join(' '), after)) ? after : null;
-  }
-
-  async function tryLive(timing: Timing): Promise<void> {
+  /** Gives the built-in nodes on Live the timing nearest to a setting, in the advice's environment. */
+  async function tryLive(setting: SystemSetting): Promise<void> {
     if (advice.value === null || blocked.value !== null) return;
-    if ((await applyAdvised(timing, advice.value.request)) !== null) view.screen = 'live';
-  }
-
-  /** Measures real leader crashes with this timing in the advice's environment. */
-  async function measureLive(timing: Timing): Promise<void> {
-    if (advice.value === null || uncheckable.value !== null) return;
-    const trials = nextTrials(timing);
-    const options = asMeasured(
-      { ...measure.options, kind: 'leader-crash', until: 'trials', trials },
-      undefined,
-    );
-    const settings = await applyAdvised(timing, advice.value.request);
-    if (settings === null) return;
-    await makeWay();
-    view.screen = 'live';
-    await measure.start(requestOf(options, { settings, system: undefined, own: NO_FAULTS }));
+    const { system, request } = advice.value;
+    const before = tuning.running ?? tuning.settings;
+    const after = withAdvised(before, setting.timing, request);
+    const message = [
+      rangeOrigin(SYSTEMS[system].name, setting),
+      'The live cluster now has the Advisor’s timing and environment.',
+      ...triedRemarks(before, after, request),
+    ];
+    if (await applying.applyUndoably(message.join(' '), after)) view.screen = 'live';
   }
 
   return {
@@ -254,12 +189,8 @@ export const useAdvisorStore = defineStore('advisor', () => {
     problem,
     stopped,
     busy,
-    progress: computed(() => (early.value === null ? 'Simulating elections…' : `${early.value} Checking…`)),
     stale,
     blocked,
-    uncheckable,
-    liveCheck,
-    nextTrials,
     membersWith,
     membersCheck,
     measureMembers,
@@ -268,6 +199,5 @@ export const useAdvisorStore = defineStore('advisor', () => {
     open,
     adopt,
     tryLive,
-    measureLive,
   };
 });

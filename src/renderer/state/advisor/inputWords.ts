@@ -2,12 +2,7 @@ import { duration, percentTick, plural, threeDigits } from '../../../shared/basi
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
 import type { Distribution } from '../../../shared/delays/distribution';
 import { hasLatencyLink } from '../../../shared/delays/places';
-import {
-  ASSUMED_WRITES_PER_SECOND,
-  GOAL_NAMES,
-  goalsInForce,
-  type AdviceRequest,
-} from '../../../shared/predict/advice';
+import { GOAL_NAMES, goalsInForce, type AdviceRequest } from '../../../shared/predict/advice';
 import { goalInWords } from '../../../shared/predict/adviceFigures';
 import {
   betweenSitesSourceOf,
@@ -16,7 +11,6 @@ import {
   type InputName,
 } from '../../../shared/predict/evidence';
 import { nodesInWords } from '../../../shared/predict/inputSources';
-import { switchesInWords } from '../../../shared/settings/assumptions';
 
 /** Lists the goals that are in force, one line each. */
 export function goalLines(request: AdviceRequest): string[] {
@@ -31,12 +25,11 @@ export function goalLines(request: AdviceRequest): string[] {
 }
 
 /** Summarises the environment, one line per input with its source. */
-export function environmentLines({ environment, evidence, system }: AdviceRequest): string[] {
-  const { places, latency, persist, loss, stalls, writesPerSecond, clientLoadPerSecond = 0 } = environment;
+export function environmentLines({ environment, evidence }: AdviceRequest): string[] {
+  const { places, latency, persist, loss, stalls, writesPerSecond } = environment;
   const from = (input: InputName, words: string): string => `${words} (${sourceOf(evidence, input)})`;
   const spread = (delay: Distribution, factor = 1): string =>
     `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
-  const isRateAssumed = writesPerSecond === undefined && sourceOf(evidence, 'writeRate') === 'assumed';
   const sites = places ? ` in ${plural(new Set(places.sites).size, 'site')}` : '';
   const link = `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)} (${latencySourceOf(evidence)})`;
   return [
@@ -50,11 +43,5 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
       : [from('writeRate', `write rate ${threeDigits(writesPerSecond)}/s`)]),
     from('stallRate', `stalls ${threeDigits(stalls.perDay)} per day`),
     from('stalls', `stall length p99 ${duration(p99Of(stalls.duration))}`),
-    ...(clientLoadPerSecond > 0
-      ? [
-          `client load ${threeDigits(clientLoadPerSecond)}/s${isRateAssumed ? `, write rate ${ASSUMED_WRITES_PER_SECOND}/s (assumed)` : ''}`,
-        ]
-      : []),
-    ...(system === undefined ? [switchesInWords(environment).join(', ')] : []),
   ];
 }

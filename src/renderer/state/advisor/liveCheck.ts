@@ -1,40 +1,11 @@
 import { count } from '../../../shared/basics/format';
 import { restated } from '../../../shared/experiment/liveSettings';
-import { goalsInForce, goalVerdict, type Advice, type AdviceRequest } from '../../../shared/predict/advice';
+import { goalsInForce, goalVerdict, type AdviceRequest } from '../../../shared/predict/advice';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
-import { nonDefaultConditions } from '../../../shared/settings/describe';
 import type { Measurement } from '../measurement/measurement';
 import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
-import { same } from '../../../shared/basics/same';
 import { checkedFacts } from '../../../shared/blocks/adviceBlocks';
 import type { Block } from '../../../shared/blocks/blocks';
-import { asSimulated, describeExperiment } from '../../../shared/predict/description';
-
-/**
- * Returns the first of `runs` (newest first) that measured leader crashes with the advice's timing, size, network, load
- * and write latency, without per-node conditions; null if none did.
- */
-export function checkedBy<T extends Measurement>(
-  { timing, request }: Pick<Advice, 'timing' | 'request'>,
-  runs: readonly (T | null)[],
-): T | null {
-  const { nodes, latency, places = null, loss, persist, clientLoadPerSecond = 0 } = request.environment;
-  const wanted = Object.entries({ ...timing, nodes, latency, loss, clientLoadPerSecond });
-  const isIt = ({ experiment }: T): boolean => {
-    const { kind, system, cluster, environment, conditions } = experiment;
-    const has = new Map<string, unknown>(Object.entries(asSimulated(cluster)));
-    return (
-      kind === 'leader-crash' &&
-      system === undefined &&
-      // A run that flushes records no write time for the assumed one.
-      [environment, describeExperiment(experiment)].some((had) => same(had.persist, persist)) &&
-      same(cluster.places ?? null, places) &&
-      nonDefaultConditions(conditions, nodes).length === 0 &&
-      wanted.every(([key, value]) => same(has.get(key), value))
-    );
-  };
-  return runs.find((run) => run !== null && isIt(run)) ?? null;
-}
 
 /**
  * Returns the first of `runs` that measured leader crashes with these settings and system, and no node or link faults

@@ -1,83 +1,53 @@
+import { inSeries } from '../../../shared/basics/format';
 import { same } from '../../../shared/basics/same';
-import { hasClients } from '../../../shared/cluster/load';
 import { ASSUMED_STALLS, machineSettingsOf } from '../../../shared/cluster/machineSettings';
-import { hasNodeTimeouts, withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
-import type { ClusterSettings, Timing } from '../../../shared/cluster/settings';
-import { statedTraits, TRAIT_KEYS, traitsInWords, withTraits } from '../../../shared/cluster/traits';
+import { DEFAULT_SETTINGS, type ClusterSettings, type Timing } from '../../../shared/cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { delayInShort } from '../../../shared/delays/delayWords';
-import { predictedWrite } from '../../../shared/experiment/chargedWrites';
-import { DEFAULT_GOAL, type AdviceRequest } from '../../../shared/predict/advice';
-import { describeAdvised } from '../../../shared/predict/adviceEnvironment';
-import { asSimulated, describeCluster } from '../../../shared/predict/description';
+import { NO_FAULTS, predictedExperimentOf } from '../../../shared/pools/setup';
+import type { AdviceRequest } from '../../../shared/predict/advice';
 import { sourceOf } from '../../../shared/predict/evidence';
+import { ALL_SETTINGS } from '../../../shared/settings/describe';
 import { settingsWith } from '../../../shared/systems/measured';
 import { whyNotSet } from '../../../shared/systems/support';
 import type { SystemSetting } from '../../../shared/systems/system';
 
-/** This file gives Live the Advisor's cluster, so that both predict the same figures. */
+/** This file builds the clusters on which a system's setting is tested. */
 
 const isDiskAssumed = ({ evidence }: AdviceRequest): boolean => sourceOf(evidence, 'persist') === 'assumed';
 
-const statedStalls = ({ environment: { stalls } }: AdviceRequest) =>
-  same(stalls, ASSUMED_STALLS) ? null : stalls;
-
-/** Returns Live's settings with this timing and the request's environment. What the Advisor lacks stays as on Live. */
-export function withAdvised(live: ClusterSettings, timing: Timing, request: AdviceRequest): ClusterSettings {
-  const { nodes, latency, places = null, loss, persist, leasesOnly } = request.environment;
-  const { clientLoadPerSecond, writesPerSecond } = describeAdvised(request);
-  // The Advisor has only the simulated part of a high or closed-loop load.
-  const isLiveLoad = asSimulated(live).clientLoadPerSecond === clientLoadPerSecond;
-  const hasOnlyLeases = request.system === undefined && leasesOnly === true;
-  const unstated: ClusterSettings = {
-    ...withTraits(withNodeTimeouts(live, []), request.environment),
-    ...timing,
-    nodes,
-    latency,
-    places,
-    loss,
-    ...(!isLiveLoad && { clientLoadPerSecond, clients: null }),
-    ...(!timing.checkQuorum && { leaseReads: null }),
-    ...(hasOnlyLeases && { checkQuorum: false, leaseReads: true }),
-    persist: null,
-    stalls: statedStalls(request),
-    writesPerSecond: null,
-  };
-  const isSameAssumption = isDiskAssumed(request) && same(persist, predictedWrite(unstated));
-  const withDisk = isSameAssumption ? unstated : { ...unstated, persist };
-  return describeCluster(withDisk).writesPerSecond === writesPerSecond
-    ? withDisk
-    : { ...withDisk, writesPerSecond };
+/** Returns the request's environment as settings for Live, without clients. */
+function environmentOn({ environment }: AdviceRequest, takesDisk: boolean) {
+  const { nodes, latency, places, loss, persist, stalls } = environment;
+  const machines = machineSettingsOf({
+    ...environment,
+    persist: takesDisk ? persist : null,
+    stalls: same(stalls, ASSUMED_STALLS) ? null : stalls,
+  });
+  return { nodes, latency, places, loss, ...machines, clientLoadPerSecond: 0 };
 }
 
-/**
- * Names what `withAdvised` assumed or removed on Live, and what Live cannot take.
- *
- * @param target Live's split-vote target, or null
- */
+/** Returns built-in nodes with this timing in the request's environment. Of Live's settings, only the durability stays. */
+export function withAdvised(live: ClusterSettings, timing: Timing, request: AdviceRequest): ClusterSettings {
+  return { ...DEFAULT_SETTINGS, durability: live.durability, ...timing, ...environmentOn(request, true) };
+}
+
+/** Names every setting of Live that `withAdvised` replaced, and what it assumed or cannot pass on. */
 export function triedRemarks(
   before: ClusterSettings,
   after: ClusterSettings,
   request: AdviceRequest,
-  target: number | null,
 ): string[] {
-  const { goal, statedGoals = [], pauseMs = 0 } = request;
-  const assumedDisk = isDiskAssumed(request) && after.persist ? delayInShort(after.persist) : null;
-  const dropped = TRAIT_KEYS.filter((key) => !(key in statedTraits(after))).flatMap((key) =>
-    traitsInWords({ [key]: before[key] }),
-  );
-  const hasOtherGoals =
-    statedGoals.some((name) => name !== 'splitVotes' || goal.splitVotes !== target) ||
-    goal.spuriousPerDay !== DEFAULT_GOAL.spuriousPerDay ||
-    goal.heartbeatsPerSecond !== null ||
-    pauseMs > 0;
+  const experimentWith = (settings: ClusterSettings) =>
+    predictedExperimentOf({ settings, system: undefined, own: NO_FAULTS });
+  const [was, now] = [experimentWith(before), experimentWith(after)];
+  const replaced = ALL_SETTINGS.filter(({ listed, read }) => listed !== 'never' && read(was) !== read(now));
+  const { statedGoals = [], pauseMs = 0, environment } = request;
   return [
-    assumedDisk !== null && `The disk write of ${assumedDisk} is the Advisor’s assumption.`,
-    hasNodeTimeouts(before) && 'The ranges per node are removed, because the advice is for one range.',
-    hasClients(before) && !hasClients(after) && 'The client load is off, as in the advice.',
-    before.leaseReads === true && after.leaseReads !== true && 'Lease reads are off, as in the advice.',
-    dropped.length > 0 && `Live’s statement of ${dropped.join(' and ')} is removed, as the advice has none.`,
-    hasOtherGoals && 'Live’s verdict does not apply the Advisor’s goals.',
+    replaced.length > 0 && `They replace ${inSeries(replaced.map(({ phrase }) => phrase(was)))}.`,
+    isDiskAssumed(request) &&
+      `The disk write of ${delayInShort(environment.persist)} is the Advisor’s assumption.`,
+    (statedGoals.length > 0 || pauseMs > 0) && 'Live’s verdict does not apply the Advisor’s goals.',
   ].filter((remark) => remark !== false);
 }
 
@@ -87,23 +57,8 @@ export function advisedMembers(
   setting: SystemSetting,
   request: AdviceRequest,
 ): WantedCluster {
-  const { latency, places, loss, nodes, persist, writesPerSecond } = request.environment;
   const takesDisk = !isDiskAssumed(request) && whyNotSet('persist', system) === null;
-  const machines = machineSettingsOf({
-    persist: takesDisk ? persist : null,
-    stalls: statedStalls(request),
-    writesPerSecond,
-  });
-  return {
-    ...settingsWith(system, setting),
-    latency,
-    places,
-    loss,
-    nodes,
-    ...machines,
-    clientLoadPerSecond: 0,
-    system,
-  };
+  return { ...settingsWith(system, setting), ...environmentOn(request, takesDisk), system };
 }
 
 /** Says that `advisedMembers` leaves out the user's disk, or returns null if it does not. */

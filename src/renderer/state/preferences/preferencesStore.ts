@@ -19,7 +19,11 @@ export const usePreferencesStore = defineStore('preferences', () => {
     await lab.attempt(async (api) => {
       const stored = await api.preferences();
       presets.value = stored.presets ?? [];
-      loaded.value ??= stored;
+      if (loaded.value !== null) return;
+      loaded.value = stored;
+      if (typeof stored.notice !== 'string') return;
+      toasts.notice(stored.notice);
+      await api.remember({ notice: null });
     });
   }
   lab.onConnected(load);

@@ -90,6 +90,10 @@ export const useToastStore = defineStore('toasts', () => {
     done: (text: string, next: ToastAction | null = null) => {
       show('done', text, next);
     },
+    /** Shows a message until it is dismissed, because it is not repeated. */
+    notice: (text: string) => {
+      show('done', text, null, true);
+    },
     /** Shows a toast with an Undo button, and returns the toast's ID. */
     undoable: (text: string, undo: () => void, isLasting = false): number =>
       show('done', text, { label: UNDO, run: undo }, isLasting),

@@ -9,8 +9,6 @@ const props = defineProps<{
   blocks: Parts<Block>;
   /** Whether to use the narrow layout, with details below their values and tables transposed. */
   narrow?: boolean;
-  /** Whether the result is out of date, which disables copying its code blocks. */
-  stale?: boolean;
 }>();
 const shown = computed(() => blocksOf(props.blocks));
 </script>
@@ -30,7 +28,7 @@ const shown = computed(() => blocksOf(props.blocks));
         </div>
       </dl>
       <BlockTable v-else-if="block.kind === 'table'" :table="block" :transposed="narrow" />
-      <CopyableText v-else-if="block.kind === 'code'" :text="block.text" :disabled="stale">
+      <CopyableText v-else-if="block.kind === 'code'" :text="block.text">
         <span v-if="block.label" class="faint">{{ block.label }}</span>
       </CopyableText>
       <ul v-else-if="block.kind === 'quote'" class="quote code-block" aria-label="Log lines">
@@ -44,7 +42,7 @@ const shown = computed(() => blocksOf(props.blocks));
         class="section"
       >
         <component :is="block.isFolded ? 'summary' : 'h3'"><BlockValue :value="block.title" /></component>
-        <BlockList :blocks="block.blocks" :narrow="narrow" :stale="stale" />
+        <BlockList :blocks="block.blocks" :narrow="narrow" />
       </component>
     </template>
   </div>

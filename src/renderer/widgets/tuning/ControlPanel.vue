@@ -3,6 +3,7 @@ import { Undo2 } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ClusterSettings, Retune } from '../../../shared/cluster/settings';
+import { predictedWrite } from '../../../shared/experiment/chargedWrites';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { SYSTEMS } from '../../../shared/systems';
 import { whyNotSet } from '../../../shared/systems/support';
@@ -11,6 +12,7 @@ import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { useToastStore } from '../../state/view/toastStore';
 import { SETTINGS_PANEL } from '../../state/view/viewStore';
+import DiskFields from '../ui/DiskFields.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import { resizedPlaces, type Links } from '../ui/linkEdits';
 import LinkFields from '../ui/LinkFields.vue';
@@ -18,7 +20,6 @@ import NumberField from '../ui/NumberField.vue';
 import { numberLimits } from '../ui/settingField';
 import SwitchRow from '../ui/SwitchRow.vue';
 import UiButton from '../ui/UiButton.vue';
-import DiskFields from './DiskFields.vue';
 import MoreSettings from './MoreSettings.vue';
 import PresetsMenu from './PresetsMenu.vue';
 import SettingsRemark from './SettingsRemark.vue';
@@ -47,6 +48,9 @@ const servers = computed(() => {
   const { nodes, latency, places } = tuning.entered;
   return { nodes: ids.value?.length ?? nodes, latency, places };
 });
+const assumedWrite = computed(() =>
+  predictedWrite({ ...tuning.entered, system: tuning.system, persist: null }),
+);
 const preVote = tunable('preVote');
 const checkQuorum = tunable('checkQuorum');
 const nodes = computed({
@@ -93,7 +97,13 @@ function editLinks(links: Links): void {
         tip="Cluster size, one process per node. Changing it replaces the running cluster."
       />
       <LinkFields :servers="servers" :ids="ids" inline @change="editLinks" />
-      <DiskFields />
+      <DiskFields
+        :machines="tuning.entered"
+        :assumed="assumedWrite"
+        :blocked="fixed('persist')"
+        live
+        @change="tuning.change"
+      />
       <TimeoutRange />
       <NumberField
         v-model="heartbeat"

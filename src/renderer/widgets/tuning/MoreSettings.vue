@@ -2,9 +2,7 @@
 import { ChevronRight } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed, onBeforeUnmount } from 'vue';
-import { threeDigits } from '../../../shared/basics/format';
 import { isSameLoad, openLoad } from '../../../shared/cluster/load';
-import { MAX_WRITES_PER_SECOND } from '../../../shared/cluster/machineSettings';
 import {
   FIRST_SETTINGS,
   isDemonstrationLoad,
@@ -23,12 +21,13 @@ import { leavePopover } from '../../state/view/typedText';
 import { useViewStore } from '../../state/view/viewStore';
 import NumberField from '../ui/NumberField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
-import { numberLimits, RATE_NOTES, settingNumberField } from '../ui/settingField';
+import { numberLimits, settingNumberField } from '../ui/settingField';
+import StallFields from '../ui/StallFields.vue';
 import SystemField from '../ui/SystemField.vue';
 import TraitFields from '../ui/TraitFields.vue';
 import UiTip from '../ui/UiTip.vue';
+import WriteRateField from '../ui/WriteRateField.vue';
 import LoadDetails from './LoadDetails.vue';
-import StallFields from './StallFields.vue';
 
 /** The button and the popover of the settings that are needed less often. Durability and system wait for a restart. */
 const tuning = useTuningStore();
@@ -118,26 +117,14 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
             v-model="load"
             v-bind="numberLimits('load')"
             label="Load"
-            :note="RATE_NOTES.load"
+            note="affects downtime"
             :disabled="fixed('clientLoadPerSecond') !== null"
             :tip="fixed('clientLoadPerSecond') ?? loadTip"
           >
             <LoadDetails :disabled="fixed('clientLoadPerSecond') !== null" />
           </NumberField>
-          <NumberField
-            :model-value="writeRate ?? impliedRate"
-            label="Write rate"
-            :note="RATE_NOTES.writeRate"
-            unit="/s"
-            :optional="threeDigits(impliedRate)"
-            :empty="writeRate === null"
-            :min="0"
-            :max="MAX_WRITES_PER_SECOND"
-            :step="10"
-            tip="Log syncs per second on each of your servers. With CheckQuorum or blocking writes, more writes to a slow disk depose the leader more often. The rate changes only the advice, and follows the load while the field is empty."
-            @enter="tuning.change({ writesPerSecond: $event })"
-          />
-          <StallFields />
+          <WriteRateField :machines="tuning.entered" :assumed="impliedRate" live @change="tuning.change" />
+          <StallFields :machines="tuning.entered" live @change="tuning.change" />
           <UiTip :text="fixed('durability') ?? DURABILITY" side="left"><span>Durability</span></UiTip>
           <SegmentedField
             v-model="durability"

@@ -3,7 +3,7 @@ import { Check, Copy } from '@lucide/vue';
 import { useCopying } from './useCopying';
 
 /** Preformatted text, such as a command or configuration, with a Copy button. The slot is rendered before the text. */
-defineProps<{ text: string; disabled?: boolean }>();
+defineProps<{ text: string }>();
 const { copied, copy } = useCopying();
 </script>
 
@@ -11,7 +11,7 @@ const { copied, copy } = useCopying();
   <div class="copyable flex-row">
     <slot />
     <pre class="code-block selectable">{{ text }}</pre>
-    <button type="button" class="button small-button" :disabled="disabled" @click="copy(text)">
+    <button type="button" class="button small-button" @click="copy(text)">
       <component :is="copied === text ? Check : Copy" :size="13" aria-hidden="true" />{{
         copied === text ? 'Copied' : 'Copy'
       }}

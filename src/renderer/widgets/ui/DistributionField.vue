@@ -42,9 +42,7 @@ const FORMS =
   '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
 /** Maximum number of characters that fit in a field. */
 const FITTING_LENGTH = { usual: 13, narrow: 5 };
-const { asking, load } = useDelayFile((file, _, parts) => {
-  takeFile(file, parts);
-});
+const { asking, load } = useDelayFile(takeFile);
 /** Description of how the loaded delay file was interpreted, or '' if the delay did not come from a file. */
 const readAs = ref('');
 const toasts = useToastStore();

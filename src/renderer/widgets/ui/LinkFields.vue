@@ -2,7 +2,8 @@
 import { computed } from 'vue';
 import { asSentence } from '../../../shared/basics/format';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
-import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
+import type { DelayFile } from '../../../shared/delays/delayFile';
+import { LONGEST_DELAY_MS, type Distribution } from '../../../shared/delays/distribution';
 import { hasLatencyLink, type LinkedServers } from '../../../shared/delays/places';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { useToastStore } from '../../state/view/toastStore';
@@ -25,6 +26,9 @@ const props = defineProps<{
   ids?: readonly NodeId[] | undefined;
   /** Whether the sites are on the row of the node count, and the jitter on that of the latency. */
   inline?: boolean;
+  /** See `DistributionField`. */
+  assumed?: Distribution;
+  keepFile?: (file: DelayFile) => void;
 }>();
 const emit = defineEmits<{ change: [links: Links] }>();
 
@@ -61,6 +65,7 @@ function refusal(jitterMs: number): string | null {
     :ids="ids ?? serverIds(servers.nodes)"
     :latency="shown.latency"
     :narrow="inline"
+    :keep-file="keepFile"
     @change="edit"
   />
   <DistributionField
@@ -70,6 +75,8 @@ function refusal(jitterMs: number): string | null {
     :note="inline ? (shown.places === null ? 'one way' : 'within a site') : undefined"
     one-way
     :narrow="inline"
+    :assumed="assumed"
+    :keep-file="keepFile"
     :disabled="!isLatencyUsed"
     :tip="latencyTip"
     @update:model-value="edit({ latency: $event })"

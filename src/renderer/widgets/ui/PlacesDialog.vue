@@ -110,6 +110,7 @@ function apply(places: Places | null): void {
           label="Within a site, one way"
           tip="The latency between two nodes of the same site."
           one-way
+          :keep-file="keepFile"
         />
         <p v-if="!same(inASite, latency)" class="full-row soft small">
           This replaces the latency of {{ delayInShort(latency) }}, because the round trips cover the

@@ -3,6 +3,7 @@ import { ChevronDown } from '@lucide/vue';
 import { computed, ref, useId } from 'vue';
 import { plural } from '../../../shared/basics/format';
 import type { NodeId } from '../../../shared/basics/ids';
+import type { DelayFile } from '../../../shared/delays/delayFile';
 import type { Distribution } from '../../../shared/delays/distribution';
 import type { Places } from '../../../shared/delays/places';
 import { placesInWords } from '../../../shared/delays/placesText';
@@ -19,6 +20,8 @@ const props = defineProps<{
   latency?: Distribution | undefined;
   /** Whether the field shares its row, and so has no label and only counts the sites. */
   narrow?: boolean;
+  /** See `DistributionField`. */
+  keepFile?: ((file: DelayFile) => void) | undefined;
 }>();
 const emit = defineEmits<{ change: [change: { places: Places | null; latency?: Distribution }] }>();
 
@@ -55,6 +58,7 @@ const tip = computed(() => {
     :places="places"
     :ids="ids"
     :latency="latency"
+    :keep-file="keepFile"
     @apply="emit('change', $event)"
   />
 </template>

@@ -21,12 +21,9 @@ export interface FileParts {
  *
  * @param take gets the file, again after each choice of a part, and may throw to refuse it. In a dialog, the
  * host is asked for at once, and `parts` is null
- * @param showProblem shows why a file was refused. Defaults to a toast
  */
-export function useDelayFile(
-  take: (file: DelayFile, role: DelayRole, parts: FileParts | null) => void,
-  showProblem: (problem: string) => void = useToastStore().problem,
-) {
+export function useDelayFile(take: (file: DelayFile, parts: FileParts | null) => void) {
+  const toasts = useToastStore();
   const pingLoss = usePingLossStore();
   /** The model of a `HostDialog`. */
   const asking = shallowRef<FileParts | null>(null);
@@ -38,7 +35,7 @@ export function useDelayFile(
     const { name } = file;
     const isInDialog = target.closest('[role="dialog"]') !== null;
     const refuse = (error: unknown): void => {
-      showProblem(`${name}: ${messageOf(error)}`);
+      toasts.problem(`${name}: ${messageOf(error)}`);
     };
     function use(text: string, wanted?: string, known?: readonly FileChoice[]): void {
       const partsOf = (choices: readonly FileChoice[], chosen?: string): FileParts => ({
@@ -56,7 +53,7 @@ export function useDelayFile(
         const parts = choices ? partsOf(choices, wanted ?? choices[0]?.value) : null;
         // A dialog's fields are single links, for which the worst host of a file is no likelier than another.
         if (parts && read.hasSeveralHosts && wanted === undefined && isInDialog) asking.value = parts;
-        else take({ ...read, readAs: `${name}: ${read.readAs}.` }, role, isInDialog ? null : parts);
+        else take({ ...read, readAs: `${name}: ${read.readAs}.` }, isInDialog ? null : parts);
       } catch (error) {
         if (error instanceof ChoiceNeeded) asking.value = partsOf(error.choices);
         else refuse(error);
