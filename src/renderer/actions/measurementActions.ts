@@ -14,6 +14,7 @@ import { changeFrom } from '../../shared/pools/designNames';
 import { drawsSeed } from '../state/experiments/draft';
 import { useDraftStore } from '../state/experiments/draftStore';
 import { useSweepStore } from '../state/experiments/sweepStore';
+import { useDiagnosisStore } from '../state/diagnosis/diagnosisStore';
 import { useExportStore } from '../state/subject/exportStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
@@ -43,6 +44,7 @@ export function measurementActions() {
   const view = useViewStore();
   const measurement = useMeasurementStore();
   const exports = useExportStore();
+  const logs = useDiagnosisStore();
   const subject = useSubjectStore();
   const curve = useCurveStore();
   const answers = useAnswerStore();
@@ -68,6 +70,13 @@ export function measurementActions() {
     blocked: () => (exports.ofLiveRanges.length === 0 ? 'No measured ranges are on screen.' : null),
     run: () => void exports.ofLiveRanges[nth]?.save(),
   });
+
+  /** Saves the main file. That of a diagnosis is for the latest inputs, unless the user leaves while it is calculated. */
+  async function exportPrimary(): Promise<void> {
+    const { screen } = view;
+    if (screen === 'diagnose' && logs.source === 'logs') await logs.settled();
+    if (view.screen === screen) await exports.primary?.save();
+  }
 
   return {
     measure: {
@@ -219,7 +228,7 @@ export function measurementActions() {
       keys: ['e', 'mod+e'],
       icon: Download,
       blocked: () => exports.blocked,
-      run: () => void exports.primary?.save(),
+      run: () => void exportPrimary(),
     },
     timelines: {
       id: 'timelines',

@@ -13,6 +13,7 @@ const { start, opened } = oneWindow();
 
 const CRASH = diagnosisOf(findingsOf([election('crash')]));
 const STALLS = diagnosisOf(findingsOf([stalled(1200), stalled(3400)]));
+const LONGER = diagnosisOf(findingsOf([stalled(1200), stalled(3400), stalled(5000)]));
 
 const shows = (words: string) =>
   eventually(() => {
@@ -250,6 +251,39 @@ describe('the remedy', () => {
     expect(opened().text()).not.toMatch(/Keep your settings|assumed, not measured/);
     await click(button('Undo'));
     expect(useAdvisorStore().inputs).toEqual(before);
+  });
+
+  /** Enters seven nodes, and returns a function that lets the lab answer with another diagnosis. */
+  async function edited({ lab, field }: OpenWindow) {
+    const { promise, resolve } = Promise.withResolvers();
+    const begin = lab.startDiagnosis.bind(lab);
+    vi.spyOn(lab, 'startDiagnosis').mockImplementation((request) => promise.then(() => begin(request)));
+    lab.diagnosis.answer = () => LONGER;
+    await type(field('Nodes'), '7');
+    return resolve;
+  }
+
+  it('opens in the Advisor for the latest input, if the click follows typing', async () => {
+    const open = await diagnosed(STALLS);
+    const answer = await edited(open);
+    await click(open.button('Open in Advisor'));
+    expect(location.hash).toBe('#/diagnose');
+    answer();
+    await expect.poll(() => location.hash).toBe('#/advisor');
+    expect(useAdvisorStore().request.pauseMs).toBe(LONGER.remedy.advice!.request.pauseMs);
+  });
+
+  it.each([
+    ['Save file', (open) => click(open.button('Save file')), /3 stalls in each trial/],
+    ['Export', (open) => click(open.button(/^Export/)), /^(.*\n){5}$/],
+    ['the E key', (open) => open.press('e'), /^(.*\n){5}$/],
+  ])('is saved for the latest input by %s, if that follows typing', async (_, save, content) => {
+    const open = await diagnosed(STALLS);
+    const answer = await edited(open);
+    await save(open);
+    expect(open.lab.exports.files).toEqual([]);
+    answer();
+    await expect.poll(() => open.lab.exports.files[0]?.text.replaceAll('\r', '')).toMatch(content);
   });
 
   it('is replayed as a sweep, whose result is cleared when the diagnosis changes', async () => {

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { complaintBlocks } from '../../../shared/blocks/diagnosisBlocks';
 import { megabytes } from '../../basics/format';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import { historyOfLogs } from '../../state/diagnosis/electionHistory';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 import ProgressLine from '../../widgets/ui/ProgressLine.vue';
+import { useHeldClick } from '../../widgets/ui/useHeldClick';
 import AnswerCard from './AnswerCard.vue';
 import ElectionList from './ElectionList.vue';
 import HistoryCharts from './HistoryCharts.vue';
@@ -15,6 +16,13 @@ import RemedyCard from './RemedyCard.vue';
 import ReplayPanel from './ReplayPanel.vue';
 
 const store = useDiagnosisStore();
+const held = useHeldClick(store);
+/** Counts the diagnoses, so that the list of each starts with its own filter and open row. */
+const revision = ref(0);
+watch(
+  () => store.diagnosis,
+  () => revision.value++,
+);
 const history = computed(() => store.diagnosis && historyOfLogs(store.diagnosis));
 const progress = computed(() => {
   if (store.reading.state !== 'reading') return null;
@@ -28,7 +36,12 @@ const progress = computed(() => {
 
 <template>
   <NoLogs v-if="store.reading.state === 'empty'" />
-  <template v-else-if="store.diagnosis !== null && history !== null">
+  <div
+    v-else-if="store.diagnosis !== null && history !== null"
+    class="pane-column cards"
+    :class="{ stale: store.stale }"
+    v-on="held.listeners"
+  >
     <AnswerCard :diagnosis="store.diagnosis" />
     <RemedyCard :diagnosis="store.diagnosis" />
     <section
@@ -49,10 +62,14 @@ const progress = computed(() => {
           history.unknownGaps > 0 ? 'The logs do not show when the leaders were lost.' : 'No leader was lost.'
         "
       />
-      <ElectionList :diagnosis="store.diagnosis" />
+      <ElectionList :key="revision" :diagnosis="store.diagnosis" />
     </template>
-  </template>
-  <section v-else class="card sheet alone">
+  </div>
+  <section
+    v-if="store.stale && store.reading.state !== 'empty'"
+    class="card sheet"
+    :class="store.diagnosis === null ? 'alone' : 'updating'"
+  >
     <ProgressLine v-if="progress !== null" class="progress" label="Reading the logs" v-bind="progress" />
     <template v-else-if="store.reading.state === 'failed'">
       <TriangleAlert :size="26" aria-hidden="true" />
@@ -69,5 +86,19 @@ const progress = computed(() => {
 <style scoped>
 .progress {
   width: min(360px, 100%);
+}
+
+.cards > :deep(*) {
+  flex-shrink: 0;
+}
+
+/* The earlier cards must not move, because the click that ended the edit may be on its way to one of their buttons. */
+.updating {
+  position: sticky;
+  bottom: 0;
+  z-index: 5;
+  flex-direction: row;
+  align-items: center;
+  justify-content: space-between;
 }
 </style>

@@ -10,10 +10,15 @@ import { chunkReader, withFiles, type LogFile } from './logFiles';
 
 export type DiagnosisSource = 'logs' | 'watch';
 
-/** State of reading the log files. Only `done` holds a diagnosis, so a result never outlives its files. */
+/** State of reading the log files. `earlier` is for the same files with other inputs, so a result never outlives its files. */
 export type Reading =
   | { readonly state: 'empty' | 'cancelled' }
-  | { readonly state: 'reading'; readonly bytes: number; readonly totalBytes: number }
+  | {
+      readonly state: 'reading';
+      readonly bytes: number;
+      readonly totalBytes: number;
+      readonly earlier: Diagnosis | null;
+    }
   | { readonly state: 'failed'; readonly problem: string }
   | { readonly state: 'done'; readonly diagnosis: Diagnosis };
 
@@ -24,28 +29,34 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
   const source = ref<DiagnosisSource>('logs');
   const files = shallowRef<readonly LogFile[]>([]);
   const reading = shallowRef<Reading>({ state: 'empty' });
-  const diagnosis = computed(() => (reading.value.state === 'done' ? reading.value.diagnosis : null));
+  /** The diagnosis on screen, which is `stale` while one for edited inputs is calculated. */
+  const diagnosis = computed(() => {
+    if (reading.value.state === 'reading') return reading.value.earlier;
+    return reading.value.state === 'done' ? reading.value.diagnosis : null;
+  });
+  const busy = computed(() => reading.value.state === 'reading');
   /** The user's current configuration as text, which overrides the one found in the logs. */
   const present = ref('');
   const nodes = ref<number | null>(null);
-  watch([present, nodes], () => files.value.length > 0 && read());
+  const request = computed(() => ({
+    files: files.value.map(({ name }) => name),
+    ...(present.value.trim() !== '' && { present: present.value }),
+    ...(nodes.value !== null && { nodes: nodes.value }),
+  }));
+  watch([present, nodes], () => files.value.length > 0 && read(diagnosis.value));
   /** Sequence number of the latest read. A superseded read ends silently. */
   let latest = 0;
   let pastes = 0;
 
-  async function read(): Promise<void> {
+  async function read(earlier: Diagnosis | null = null): Promise<void> {
     const mine = ++latest;
     const all = files.value;
     const totalBytes = all.reduce((sum, { file }) => sum + file.size, 0);
     const readChunk = chunkReader();
     let bytes = 0;
-    reading.value = { state: 'reading', bytes, totalBytes };
+    reading.value = { state: 'reading', bytes, totalBytes, earlier };
     try {
-      let step = await lab.lab().startDiagnosis({
-        files: all.map(({ name }) => name),
-        ...(present.value.trim() !== '' && { present: present.value }),
-        ...(nodes.value !== null && { nodes: nodes.value }),
-      });
+      let step = await lab.lab().startDiagnosis(request.value);
       while (mine === latest && step.type === 'read') {
         const wanted = all[step.file];
         if (wanted === undefined) throw new RangeError(`There is no file ${step.file}.`);
@@ -54,7 +65,7 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
         // Count earlier files in full, because the lab may skip the rest of a file that it cannot use.
         const before = all.slice(0, step.file).reduce((sum, { file }) => sum + file.size, 0);
         bytes = Math.max(bytes, before + Math.min(wanted.file.size, step.offset + CHUNK_BYTES));
-        reading.value = { state: 'reading', bytes, totalBytes };
+        reading.value = { state: 'reading', bytes, totalBytes, earlier };
         step = await lab.lab().sendChunk({ id: step.id, base64 });
       }
       if (mine === latest && step.type === 'done') reading.value = { state: 'done', diagnosis: step.result };
@@ -116,8 +127,30 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
     end({ state: 'cancelled' });
   }
 
+  /** Resolves once no diagnosis is being calculated. */
+  async function settled(): Promise<void> {
+    if (busy.value) await new Promise((resolve) => watch(busy, resolve, { once: true }));
+  }
+
   // Diagnose again after a reconnect: the lab discards a diagnosis on disconnect, and needs it for the report.
   lab.onConnected(() => reading.value.state === 'done' && read());
 
-  return { source, files, present, nodes, reading, diagnosis, add, paste, remove, clear, cancel, read };
+  return {
+    source,
+    files,
+    present,
+    nodes,
+    request,
+    reading,
+    diagnosis,
+    busy,
+    stale: computed(() => reading.value.state !== 'done'),
+    settled,
+    add,
+    paste,
+    remove,
+    clear,
+    cancel,
+    read,
+  };
 });

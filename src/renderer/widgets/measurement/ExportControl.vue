@@ -6,6 +6,9 @@ import { useActions } from '../../actions/useActions';
 import ActionButton from '../ui/ActionButton.vue';
 import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
+import { useHeldClick } from '../ui/useHeldClick';
+import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
+import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useExportStore } from '../../state/subject/exportStore';
 import { useViewStore } from '../../state/view/viewStore';
 
@@ -13,6 +16,8 @@ import { useViewStore } from '../../state/view/viewStore';
 const exports = useExportStore();
 const actions = useActions();
 const view = useViewStore();
+const subject = useSubjectStore();
+const held = useHeldClick(useDiagnosisStore());
 /** On Live the button keeps one label, and so its size, whichever file it saves. */
 const main = computed(() =>
   view.screen === 'live' ? { ...actions.export, title: 'Export', keys: [] } : actions.export,
@@ -28,7 +33,7 @@ const groups = computed(() =>
 </script>
 
 <template>
-  <div class="split">
+  <div class="split" v-on="subject.onScreen.type === 'diagnosis' ? held.listeners : {}">
     <ActionButton :action="main" bare />
     <UiMenu>
       <template #trigger>
