@@ -8,6 +8,7 @@ import {
 } from '../../../shared/blocks/adviceBlocks';
 import { asFolded, folded, text } from '../../../shared/blocks/blocks';
 import { siteSections } from '../../../shared/blocks/siteBlocks';
+import { systemFigures } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
@@ -23,6 +24,16 @@ const verdict = computed(() => verdictBlocks(props.advice));
 /** The index of the verdict's lead block, beside which the main action stands. */
 const leadAt = computed(() => verdict.value.findIndex(({ kind }) => kind === 'lead'));
 const settings = computed(() => judgedSettings(props.advice));
+/** The inputs behind each plot of the trade-off. */
+const remarks = computed((): [string, string] => {
+  const { advised } = props.advice;
+  const figures = systemFigures(props.advice, {
+    ...advised,
+    point: advisor.tradeOff?.line.at(-1) ?? advised.point,
+  });
+  const basisOf = (name: string): string => figures.find((figure) => figure.name === name)?.basis ?? '';
+  return [basisOf('spuriousPerDay'), basisOf('p99DowntimeMs')];
+});
 const notes = computed(() => {
   const { about, sources } = SYSTEMS[props.advice.system];
   const more = [...text(about, 'soft'), folded('Sources', text(`${sources.join('; ')}.`, 'soft'))];
@@ -43,7 +54,8 @@ const notes = computed(() => {
       <TradeOffChart
         v-if="advisor.tradeOff !== null"
         class="full-row trade-off"
-        :advice="advice"
+        :request="advice.request"
+        :remarks="remarks"
         :trade-off="advisor.tradeOff"
       />
       <p v-else class="card full-row trade-off soft empty-state">

@@ -15,6 +15,7 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import MeasurementProgress from '../measurement/MeasurementProgress.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
+import ExplainedText from '../ui/ExplainedText.vue';
 import { useSize } from '../ui/useSize';
 import DesignViews from './DesignViews.vue';
 import { partsOf } from './rangeParts';
@@ -108,7 +109,9 @@ function ignoreSecondClick(event: MouseEvent): void {
           }}</span>
         </h2>
         {{ ' ' }}<strong v-if="tuning.faults !== null && !measurement.running">Without faults: </strong
-        ><span v-for="(part, i) in partsOf(verdict.why)" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
+        ><span v-for="(part, i) in partsOf(verdict.why)" :key="i" :class="{ range: i % 2 }"
+          ><ExplainedText :text="part"
+        /></span>
         <TraitOffer
           v-if="withoutTraits !== null"
           :enough="withoutTraits"
@@ -138,7 +141,7 @@ function ignoreSecondClick(event: MouseEvent): void {
         @select="select"
       />
     </div>
-    <p v-if="warning" class="note small warning-text selectable">{{ warning }}</p>
+    <p v-if="warning" class="note small warning-text selectable"><ExplainedText :text="warning" /></p>
     <RemarkLine
       v-if="note"
       v-model:enlarged="enlarged"

@@ -43,11 +43,12 @@ const headings = computed(() => [
   columns.value.filter(isDowntime),
 ]);
 
-function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): string {
+function merit({ standing, isRecommended, isCurrent, isConfirmed, meetsGoals }: RangeRow): string {
   if (props.rows.some((row) => row.isConfirmed)) return isConfirmed === true ? 'confirmed' : '';
   if (standing === 'tied') return 'option';
   if (standing === 'best') return standing;
-  return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
+  if (!isRecommended || isCurrent || hasVerdict.value) return '';
+  return meetsGoals === false ? 'nearest' : 'recommended';
 }
 </script>
 
