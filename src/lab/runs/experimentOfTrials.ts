@@ -3,7 +3,7 @@ import { LimitError } from '../../shared/basics/limits';
 import { parseLimitedJson } from '../../shared/basics/json';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { issuesInWords } from '../../shared/basics/issues';
-import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
+import { DEFAULT_SETTINGS, timingOf, type ClusterSettings } from '../../shared/cluster/settings';
 import { MAX_CLIENT_LOAD } from '../../shared/cluster/load';
 import { parseDistribution } from '../../shared/delays/distribution';
 import { parsePlaces } from '../../shared/delays/placesText';
@@ -135,13 +135,9 @@ function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile):
   const cluster: Record<string, unknown> = {
     ...DEFAULT_SETTINGS,
     nodes: first.nodes,
-    electionTimeoutMinMs: first.electionTimeoutMinMs,
-    electionTimeoutMaxMs: first.electionTimeoutMaxMs,
-    heartbeatMs: first.heartbeatMs,
+    ...timingOf(first),
     ...links,
     loss: first.loss,
-    preVote: first.preVote,
-    checkQuorum: first.checkQuorum,
   };
   if (!fields.has('client_load_per_second') && !valueIn(fields, 'clients')) {
     cluster['clientLoadPerSecond'] = clientLoadOf(first, summary);

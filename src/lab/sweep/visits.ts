@@ -1,4 +1,5 @@
-import type { Retune } from '../../shared/cluster/settings';
+import { machineShape } from '../../shared/cluster/machineSettings';
+import { TUNABLE, type Retune } from '../../shared/cluster/settings';
 import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
@@ -12,8 +13,6 @@ import { SafetyOfRun } from '../processes/runSafety';
 import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
 import type { Tracing } from '../processes/trialTracing';
 import type { TrialEnding } from '../trial/finishedTrial';
-import { traitsOf } from '../../shared/cluster/traits';
-import { loadOf } from '../../shared/cluster/load';
 import { stretchOf } from '../../shared/experiment/stretching';
 
 /**
@@ -169,20 +168,9 @@ class Share {
   }
 }
 
-function retuneTo({ cluster, conditions }: Experiment): Retune {
-  const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum } = cluster;
-  const { latency, places = null, loss } = cluster;
-  return {
-    electionTimeoutMinMs,
-    electionTimeoutMaxMs,
-    heartbeatMs,
-    preVote,
-    checkQuorum,
-    latency,
-    places,
-    loss,
-    nodeTimeouts: conditions.nodeTimeouts,
-    ...loadOf(cluster),
-    ...traitsOf(cluster),
-  };
+/** An optional setting that the cell lacks is null, which removes that of the previous cell. */
+function retuneTo(experiment: Experiment): Retune {
+  const settings = settingsOf(experiment);
+  const keys = TUNABLE.filter((key) => !(key in machineShape));
+  return Object.fromEntries(keys.map((key) => [key, settings[key] ?? null]));
 }

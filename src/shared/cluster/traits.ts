@@ -41,11 +41,6 @@ export function activeTraits({ transport, blockingWrites }: Traits): Traits {
   return { ...(transport === 'tcp' && { transport }), ...(blockingWrites === true && { blockingWrites }) };
 }
 
-/** Returns both traits, with null for an unstated one, so that a change of settings also removes a statement. */
-export function traitsOf({ transport = null, blockingWrites = null }: Traits): Required<Traits> {
-  return { transport, blockingWrites };
-}
-
 /** Gives settings the stated traits of `traits` in place of their own. */
 export function withTraits<T extends Traits>(settings: T, traits: Traits): T {
   const replaced = { ...settings };

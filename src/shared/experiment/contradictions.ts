@@ -106,8 +106,7 @@ function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
   const isChosen = {
     'cluster.durability': cluster.durability !== 'fsync',
     'cluster.leaseReads': cluster.leaseReads === true,
-    'cluster.transport': 'transport' in statedTraits(cluster),
-    'cluster.blockingWrites': 'blockingWrites' in statedTraits(cluster),
+    ...Object.fromEntries(Object.keys(statedTraits(cluster)).map((key) => [`cluster.${key}`, true])),
     'conditions.candidateTimeout': conditions.candidateTimeout !== null,
     'conditions.leader': conditions.leader !== undefined,
     'conditions.nodeTimeouts': conditions.nodeTimeouts.length > 0,

@@ -7,7 +7,7 @@ import { durabilityOf, withFast } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { differencesFrom, METHOD_PATHS, nameResults } from '../results/naming';
 import type { Tested } from '../settings/columns';
-import { SETTINGS } from '../settings/settings';
+import { SETTINGS, SWITCHES } from '../settings/settings';
 import { rivalsKey, withSoftware } from './design';
 import { experimentOf, NO_FAULTS } from './setup';
 
@@ -92,11 +92,8 @@ export function designInWords(range: string, differences: readonly string[]): st
 
 /** Returns a sentence on the protection that a design gives up, which leader crashes cannot show; '' if it keeps all. */
 export function lostProtectionInWords(current: ClusterSettings, design: ClusterSettings): string {
-  const lost = [
-    current.preVote && !design.preVote && 'PreVote',
-    current.checkQuorum && !design.checkQuorum && 'CheckQuorum',
-  ];
-  const names = inSeries(lost.filter((name) => name !== false));
+  const lost = SWITCHES.filter((id) => current[id] && !design[id]);
+  const names = inSeries(lost.map((id) => SETTINGS[id].label));
   if (names !== '') return `Crashes do not show the benefit of ${names} in a partition.`;
   return addsStuckFailure(current, design) ? NEEDS_CHECK_QUORUM : '';
 }

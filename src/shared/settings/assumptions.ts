@@ -8,7 +8,7 @@ import { durabilityOf, hasChargedWrites } from '../experiment/chargedWrites';
 import { IDEAL } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { isAtAny, nonDefaults } from './describe';
-import { SETTINGS, type SettingId } from './settings';
+import { SETTINGS, SWITCHES, type SettingId } from './settings';
 
 /**
  * This file words what the first lines of every result name. The write time, PreVote and CheckQuorum are named even at
@@ -28,9 +28,7 @@ export function switchesInWords(
 ): string[] {
   const isShown = (id: SettingId): boolean => !isAtAny(SETTINGS[id].path, omitted);
   return [
-    ...(['preVote', 'checkQuorum'] as const)
-      .filter(isShown)
-      .map((id) => `${SETTINGS[id].label} ${cluster[id] ? 'on' : 'off'}`),
+    ...SWITCHES.filter(isShown).map((id) => `${SETTINGS[id].label} ${cluster[id] ? 'on' : 'off'}`),
     ...TRAIT_KEYS.filter(isShown).flatMap((id) => traitsInWords({ [id]: cluster[id] })),
   ];
 }

@@ -17,6 +17,9 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   ...ENVIRONMENT_SETTINGS,
 };
 
+/** The two options of Raft's elections, each of which is on or off. */
+export const SWITCHES = ['preVote', 'checkQuorum'] as const satisfies readonly SettingId[];
+
 /** The settings by which a result's timeouts are judged, and which change none of its trials. */
 export const JUDGED_IDS = ['writeRate', 'stall', 'stallsPerDay'] as const satisfies readonly SettingId[];
 export const JUDGED_PATHS = JUDGED_IDS.map((id) => SETTINGS[id].path);

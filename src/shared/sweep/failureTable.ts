@@ -2,7 +2,7 @@ import { inSeries } from '../basics/format';
 import type { FailureName } from '../cluster/failures';
 import { whyNotFailureIn } from '../experiment/failureTrials';
 import { inSentence } from '../settings/setting';
-import { SETTINGS, type SettingId } from '../settings/settings';
+import { SETTINGS, SWITCHES } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from './axis';
 import { variedFailures } from './failureAxis';
@@ -30,8 +30,6 @@ export interface FailureTable {
   readonly axes: readonly SweepAxis[];
   readonly designs: readonly Design[];
 }
-
-const OPTIONS: readonly SettingId[] = ['preVote', 'checkQuorum'];
 
 /** Returns the table of a sweep in which every cell has a named failure, or null for any other sweep. */
 export function failureTable(sweep: Sweep): FailureTable | null {
@@ -64,8 +62,8 @@ export function valuePhrase(axis: SweepAxis, place: number): string {
 
 function namesOf(axes: readonly SweepAxis[], places: readonly number[]): Pick<Design, 'label' | 'phrase'> {
   const values = axes.map((axis, at) => ({ axis, place: places[at] ?? 0 }));
-  const options = values.filter(({ axis }) => OPTIONS.includes(axis.parameter));
-  const hasBoth = options.length === OPTIONS.length;
+  const options = values.filter(({ axis }) => SWITCHES.some((id) => id === axis.parameter));
+  const hasBoth = options.length === SWITCHES.length;
   const others = values
     .filter((value) => !hasBoth || !options.includes(value))
     .map(({ axis, place }) => valuePhrase(axis, place));

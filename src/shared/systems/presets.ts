@@ -11,6 +11,9 @@ export interface Preset {
   readonly change: Retune & { readonly electionTimeoutMinMs: number; readonly electionTimeoutMaxMs: number };
 }
 
+/** The paper's Raft on a network without loss. */
+const PLAIN = { loss: 0, preVote: false, checkQuorum: false };
+
 export const PRESETS: readonly Preset[] = [
   {
     id: 'raft-paper',
@@ -22,9 +25,7 @@ export const PRESETS: readonly Preset[] = [
       electionTimeoutMaxMs: 300,
       heartbeatMs: 75,
       latency: { kind: 'fixed', ms: 15 },
-      loss: 0,
-      preVote: false,
-      checkQuorum: false,
+      ...PLAIN,
     },
   },
   {
@@ -37,9 +38,7 @@ export const PRESETS: readonly Preset[] = [
       electionTimeoutMaxMs: 155,
       heartbeatMs: 75,
       latency: { kind: 'fixed', ms: 0.5 },
-      loss: 0,
-      preVote: false,
-      checkQuorum: false,
+      ...PLAIN,
     },
   },
   {
@@ -52,9 +51,7 @@ export const PRESETS: readonly Preset[] = [
       electionTimeoutMaxMs: 180,
       heartbeatMs: 15,
       latency: { kind: 'lognormal', medianMs: 0.5, sigma: 0.3 },
-      loss: 0,
-      preVote: false,
-      checkQuorum: false,
+      ...PLAIN,
     },
   },
   {
@@ -67,9 +64,7 @@ export const PRESETS: readonly Preset[] = [
       electionTimeoutMaxMs: 600,
       heartbeatMs: 150,
       latency: { kind: 'uniform', minMs: 30, maxMs: 40 },
-      loss: 0,
-      preVote: false,
-      checkQuorum: false,
+      ...PLAIN,
     },
   },
   {
@@ -82,9 +77,7 @@ export const PRESETS: readonly Preset[] = [
       electionTimeoutMaxMs: 300,
       heartbeatMs: 75,
       latency: NO_DELAY,
-      loss: 0,
-      preVote: false,
-      checkQuorum: false,
+      ...PLAIN,
     },
   },
 ];

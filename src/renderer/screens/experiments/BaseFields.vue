@@ -8,7 +8,7 @@ import { MAX_SEED } from '../../../shared/experiment/fields';
 import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { LinkedServers } from '../../../shared/delays/places';
 import { openLoad } from '../../../shared/cluster/load';
-import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
+import { SETTING_IDS, SETTINGS, SWITCHES } from '../../../shared/settings/settings';
 import DistributionField from '../../widgets/ui/DistributionField.vue';
 import LinkFields from '../../widgets/ui/LinkFields.vue';
 import LoadFields from '../../widgets/ui/LoadFields.vue';
@@ -134,18 +134,11 @@ function editLinks(change: Partial<LinkedServers>): void {
       @enter="emit('seed', $event)"
     />
     <TraitFields :traits="cluster" :without="hidden" @change="emit('cluster', $event)" />
-    <div v-if="!hidden.has('preVote')" class="full-row">
+    <div v-for="id in SWITCHES.filter((key) => !hidden.has(key))" :key="id" class="full-row">
       <SwitchRow
-        :model-value="cluster.preVote"
-        v-bind="settingField('preVote')"
-        @update:model-value="emit('cluster', { preVote: $event })"
-      />
-    </div>
-    <div v-if="!hidden.has('checkQuorum')" class="full-row">
-      <SwitchRow
-        :model-value="cluster.checkQuorum"
-        v-bind="settingField('checkQuorum')"
-        @update:model-value="emit('cluster', { checkQuorum: $event })"
+        :model-value="cluster[id]"
+        v-bind="settingField(id)"
+        @update:model-value="emit('cluster', { [id]: $event })"
       />
     </div>
   </div>

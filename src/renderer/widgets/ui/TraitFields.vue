@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { computed } from 'vue';
-import { UNSTATED, type Traits } from '../../../shared/cluster/traits';
+import { TRAIT_KEYS, type TraitKey, type Traits } from '../../../shared/cluster/traits';
+import { experimentSchema } from '../../../shared/experiment/experiment';
 import { SETTINGS } from '../../../shared/settings/settings';
 import SegmentedField from './SegmentedField.vue';
 import UiTip from './UiTip.vue';
 
-/** The labels and fields of the transport and of blocking writes, as four cells of the parent's grid. */
+/** The label and the field of each trait, as two cells of the parent's grid. */
 const props = defineProps<{
   traits: Traits;
   without?: ReadonlySet<string>;
@@ -14,51 +14,32 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ change: [part: Traits] }>();
 
-const TRANSPORTS = [
-  { value: UNSTATED, name: UNSTATED },
-  { value: 'udp', name: 'UDP' },
-  { value: 'tcp', name: 'TCP' },
-] as const;
-const SWITCH = [UNSTATED, 'off', 'on'].map((value) => ({ value, name: value }));
+const DEFAULTS = experimentSchema.parse({});
 
-const transport = computed({
-  get: () => props.traits.transport ?? UNSTATED,
-  set: (value) => {
-    emit('change', { transport: value === UNSTATED ? null : value });
-  },
-});
-const blockingWrites = computed({
-  get: (): string => {
-    const { blockingWrites: isOn = null } = props.traits;
-    return isOn === null ? UNSTATED : isOn ? 'on' : 'off';
-  },
-  set: (value) => {
-    emit('change', { blockingWrites: value === UNSTATED ? null : value === 'on' });
-  },
-});
+const valueOf = (id: TraitKey): string =>
+  SETTINGS[id].read({ ...DEFAULTS, cluster: { ...DEFAULTS.cluster, [id]: props.traits[id] } });
+const optionsOf = (id: TraitKey) =>
+  (SETTINGS[id].options ?? []).map((value) => ({
+    value,
+    name: SETTINGS[id].valueInWords(SETTINGS[id].apply(value, DEFAULTS)),
+  }));
+
+function choose(id: TraitKey, value: string): void {
+  emit('change', { [id]: SETTINGS[id].apply(value, DEFAULTS).cluster[id] ?? null });
+}
 </script>
 
 <template>
-  <template v-if="!without?.has('transport')">
-    <UiTip :text="blocked ?? SETTINGS.transport.about" side="left">
-      <span>{{ SETTINGS.transport.label }}</span>
+  <template v-for="id in TRAIT_KEYS.filter((key) => !without?.has(key))" :key="id">
+    <UiTip :text="blocked ?? SETTINGS[id].about" side="left">
+      <span>{{ SETTINGS[id].label }}</span>
     </UiTip>
     <SegmentedField
-      v-model="transport"
-      :label="SETTINGS.transport.label"
-      :options="TRANSPORTS"
+      :model-value="valueOf(id)"
+      :label="SETTINGS[id].label"
+      :options="optionsOf(id)"
       :disabled="Boolean(blocked)"
-    />
-  </template>
-  <template v-if="!without?.has('blockingWrites')">
-    <UiTip :text="blocked ?? SETTINGS.blockingWrites.about" side="left">
-      <span>{{ SETTINGS.blockingWrites.label }}</span>
-    </UiTip>
-    <SegmentedField
-      v-model="blockingWrites"
-      :label="SETTINGS.blockingWrites.label"
-      :options="SWITCH"
-      :disabled="Boolean(blocked)"
+      @update:model-value="choose(id, $event)"
     />
   </template>
 </template>
