@@ -19,7 +19,6 @@ import {
   type Advice,
   type AdvicePoint,
   type BadDay,
-  type GoalName,
   type GoalVerdict,
   type RangeAdvice,
   type Verification,
@@ -57,7 +56,6 @@ import {
   type Section,
   type Value,
 } from './blocks';
-import { estimateCell, rateCell } from './cells';
 import { deafLeaderBlocks, deafLeaderOfSystem } from './deafLeaderBlocks';
 import { siteSections } from './siteBlocks';
 
@@ -85,21 +83,6 @@ function figureRow({ name, label, value, goal, basis }: AdviceFigure): [Cell, Ce
     { text: label, tip: ABOUT[name] },
     { text: value, tone: 'strong', detail: basis, ...judged },
   ];
-}
-
-/** Shows the p99 downtime and split-vote rate of a set of crashes, with a verdict for each goal that has a limit. */
-export function checkedFacts(
-  { p99DowntimeMs, splitVotes }: Pick<Verification, 'p99DowntimeMs' | 'splitVotes'>,
-  verdicts: Partial<Record<GoalName, GoalVerdict>>,
-): Block | null {
-  const judged = (value: Value, verdict?: GoalVerdict) => ({
-    ...value,
-    ...(verdict && { verdict: VERDICTS[verdict] }),
-  });
-  return facts([
-    ['Downtime p99', judged(estimateCell(p99DowntimeMs, duration), verdicts.p99DowntimeMs)],
-    ['Split votes', judged(rateCell(splitVotes), verdicts.splitVotes)],
-  ]);
 }
 
 /** Returns true if the recommendation misses a goal and no costlier range is offered to meet the split-vote limit. */

@@ -70,7 +70,7 @@ export function whyNoneIsLeft(
 export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
   const context = { ...subjects, nameOf: namesIn(verdict, subjects.differencesOf) };
   const { headline, why } = standingInWords(verdict, context);
-  return { headline, why: sentences(onDowntimeGoal(context), why) };
+  return { headline, why: sentences(onDowntimeGoal(context.chosen, context.nameOf(context.chosen)), why) };
 }
 
 function standingInWords(verdict: RangesVerdict, context: Context): VerdictWords {
@@ -229,18 +229,17 @@ function missInWords(
   return `misses ${goal}, with ${figure}`;
 }
 
-/** Says how the chosen range stands against a downtime goal, and what it gives up for that; '' without one. */
-function onDowntimeGoal({ chosen, nameOf }: Context): string {
-  const { downtimeGoalMs, p99, risk, isFragile } = chosen;
+/** Says how a measured range stands against a downtime goal, and what it gives up for that; '' without one. */
+export function onDowntimeGoal(range: JudgedRange, name: string): string {
+  const { downtimeGoalMs, p99, risk, isFragile } = range;
   if (downtimeGoalMs === undefined) return '';
-  if (!meetsDowntimeGoal(chosen))
-    return `${nameOf(chosen)} ${missInWords({ ...chosen, missed: ['p99DowntimeMs'] })}.`;
+  if (!meetsDowntimeGoal(range)) return `${name} ${missInWords({ ...range, missed: ['p99DowntimeMs'] })}.`;
   const fault = risk === 'unstable' ? risk : isFragile && 'fragile';
   const measured =
     p99.value > downtimeGoalMs
       ? `as predicted: its p99 of ${duration(p99.value)} is within chance of that`
       : `with a p99 of ${duration(p99.value)}`;
-  return `${nameOf(chosen)} meets your goal of ${threeDigits(downtimeGoalMs)} ms, ${measured}.${fault ? ` But it ${whyUnfit(fault, chosen)}.` : ''}`;
+  return `${name} meets your goal of ${threeDigits(downtimeGoalMs)} ms, ${measured}.${fault ? ` But it ${whyUnfit(fault, range)}.` : ''}`;
 }
 
 function whyAlike(tied: readonly JudgedRange[]): string {

@@ -6,7 +6,6 @@ import {
   type AdviceEnvironment,
   type AdviceRequest,
 } from './advice';
-import type { RangeQuestion } from './adviceInputs';
 import { asSimulated, describeCluster, type ClusterDescription, type EveryField } from './description';
 import type { CoreOnly } from './unpredicted';
 
@@ -21,10 +20,6 @@ export function describeAdvised(request: Pick<AdviceRequest, 'environment' | 'cu
     ...(writesPerSecond !== undefined && { writesPerSecond }),
     clientLoadPerSecond,
   });
-}
-
-export function adviceQuestion(request: AdviceRequest): RangeQuestion {
-  return { goal: request.goal, statedGoals: request.statedGoals, cluster: describeAdvised(request) };
 }
 
 type LeftOut =

@@ -12,6 +12,7 @@ import {
   loggedStallsPerDay,
   measuredWritesPerSecond,
   resolveInputs,
+  type AdviceInputs,
 } from './adviceInputs';
 import { withSiteLinks } from './adviceLinks';
 import type { Observation } from './evidence';
@@ -65,6 +66,11 @@ export function filesOf(stated: StatedEnvironment) {
 
 /** Returns the environment of an advice request, without the system's switches, and the source of each input. */
 export function inputsOf(stated: StatedEnvironment, observed?: Observation) {
+  return withSiteLinks(resolved(stated, { observed }), UNKNOWN_ROUND_TRIP_MS);
+}
+
+/** Like `inputsOf`, but leaves the links between sites as they are. @param more the inputs that no environment has */
+export function resolved(stated: StatedEnvironment, more: AdviceInputs) {
   const assumed = assumptionsOf(stated);
   const { nodes = assumed.nodes, places, latency, loss, persist } = stated;
   const { duration, perDay } = stated.stalls ?? ASSUMED_STALLS;
@@ -79,12 +85,12 @@ export function inputsOf(stated: StatedEnvironment, observed?: Observation) {
       writesPerSecond: typedRate(stated.writesPerSecond, measuredWritesPerSecond(files.persist)),
       stall: files.stall ?? (same(duration, ASSUMED_STALLS.duration) ? undefined : { delay: duration }),
       stallsPerDay: typedRate(perDay, loggedStallsPerDay(files.stall) ?? ASSUMED_STALLS.perDay),
-      observed,
+      ...more,
     },
     assumed,
   );
   const environment = { nodes, ...(places && { places: placesFor(places, nodes) }), ...conditions };
-  return withSiteLinks({ environment, evidence }, UNKNOWN_ROUND_TRIP_MS);
+  return { environment, evidence };
 }
 
 /** Loading a file fills in the field of its rate, which counts as typed only if it differs from the file's. */

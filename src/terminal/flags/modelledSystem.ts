@@ -10,7 +10,8 @@ import { typedName } from '../commandLine/words';
 import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { clusterOf } from './experiment';
-import { requireSwitch, SWITCHES } from './systemSwitches';
+import { SWITCHES } from '../../shared/settings/settings';
+import { requireSwitch } from './systemSwitches';
 
 /** This file reads the cluster flags for a system that Raft Lab models but cannot run, such as Vault. */
 

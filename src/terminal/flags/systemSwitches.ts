@@ -1,11 +1,9 @@
 import { LabError } from '../../shared/basics/errors';
 import { TRAIT_KEYS, type Traits } from '../../shared/cluster/traits';
-import { SETTINGS, SWITCHES } from '../../shared/settings/settings';
+import { SETTINGS, type SWITCHES } from '../../shared/settings/settings';
 import { SYSTEMS, type SystemId } from '../../shared/systems';
 import { hasOwnTraits } from '../../shared/systems/support';
 import { typedName } from '../commandLine/words';
-
-export { SWITCHES };
 
 /** @throws LabError `bad-argument`, naming the alternative, unless the system's defaults have the switch as wanted */
 export function requireSwitch(system: SystemId, key: (typeof SWITCHES)[number], wanted: boolean): void {

@@ -180,21 +180,18 @@ describe('the advisor screen', () => {
     expect(open.button('Live').getAttribute('aria-current')).toBe('page');
   });
 
-  it('compares real crashes with the goals, during and after the measurement', async () => {
+  it('hands its goals to Live, which judges the crashes by them, and Undo takes them back', async () => {
     await openAdvisor();
     await type(open.field('Downtime goal'), '5000');
-    expect(open.text()).not.toContain('real crashes');
     await measure();
-    await open.pass(9000);
-    await openAdvisor();
-    expect(open.text()).toMatch(/\d+ of 100 real crashes so far ?Downtime p99 ?n\/a ?unclear/);
+    await open.pass(500);
+    expect(open.field('Downtime goal').value).toBe('5000');
+    expect(open.text()).toContain('The Advisor’s goals replace those of Live.');
     await click(open.button('Stop'));
-    await open.pass(99);
-    expect(open.text()).toMatch(/\d+ real crashes ?Downtime p99/);
-    await type(open.field('Nodes'), '3');
-    vi.advanceTimersByTime(400);
-    await settle();
-    expect(open.text()).not.toContain('real crashes');
+    await open.pass(500);
+    await click(open.button('Undo settings change'));
+    await open.pass(500);
+    expect(open.field('Downtime goal').value).toBe('');
   });
 
   it('neither measures nor navigates away if the cluster rejects the setting', async () => {

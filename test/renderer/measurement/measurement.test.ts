@@ -41,18 +41,6 @@ describe('the state of a running measurement', () => {
     expect(isRunning(current)).toBe(false);
   });
 
-  it('keeps the previous run for comparison, if that run has trials', async () => {
-    const { told: first } = await progressOf(3);
-    const { told: second } = await progressOf(2);
-    const renamed = second.map((p) => ({ ...p, runId: 'second' }));
-    const known = fold(fold(NO_MEASUREMENTS, first), renamed);
-    expect([known.before?.done, known.current?.done]).toEqual([3, 2]);
-    const third = fold(known, [{ ...first[0]!, runId: 'third', done: 0, newTrials: [] }]);
-    expect(third.before?.runId).toBe('second');
-    const fourth = fold(third, [{ ...first[0]!, runId: 'fourth', done: 0, newTrials: [] }]);
-    expect(fourth.before?.runId).toBe('second');
-  });
-
   it('is unchanged when a finished run is reported repeatedly', async () => {
     const { told } = await progressOf(2);
     const done = fold(NO_MEASUREMENTS, told);

@@ -2,12 +2,16 @@
 import { expect, it } from 'vitest';
 import { whatHelps } from '../../../src/lab/predict/choice/improvements';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
+import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
+import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { rangesTable } from '../../../src/shared/pools/tables';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';
 import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { raftLab } from '../../main/cli/raftLab';
 import { memoryStorage } from '../../service/memoryStorage';
+import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
 
 const { start, lastCall } = oneWindow();
@@ -108,4 +112,27 @@ it('the enlarged panel asks for the whole answer with the goal, and says which i
     evidence: { sources: { latency: 'entered', range: 'entered', persist: 'assumed', stalls: 'assumed' } },
   });
   expect(textOf('The whole prediction')).toMatch(/With other goals.*Assumptions/);
+});
+
+it.each([
+  [460, 'On real nodes, it meets your goal of 500 ms, with a p99 of 460 ms.'],
+  [600, 'On real nodes, it misses your goal of 500 ms, with a p99 of 600 ms.'],
+])('a kept range whose measured p99 is %i ms is judged by that', async (p99Ms, expected) => {
+  const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 500 };
+  const { setGoal } = await live({ settings, runs: [storedRun(500, 10, 1000, p99Ms)] });
+  await setGoal('500');
+  expect(textOf('Comparison')).toContain(`Keep 150–500 ms ${expected}`);
+});
+
+it('the exported table has the goal, and says which rows meet it', async () => {
+  const runs = [storedRun(300, 58, 1000, 700), storedRun(500, 10, 1000, 460)];
+  const { setGoal } = await live({ settings: FIRST_SETTINGS, runs });
+  await setGoal('500');
+  const { columns, rows } = rangesTable(await useTableStore().obtainRows(), useMeasurementStore().goals);
+  const column = (name) => rows.map((row) => row[columns.indexOf(name)]);
+  expect(['goal_downtime_p99_ms', 'all_goals_met', 'best_measured'].map(column)).toEqual([
+    [500, 500],
+    [false, true],
+    [false, true],
+  ]);
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { meets, type AdviceEnvironment, type AdviceGoal } from '../../../src/shared/predict/advice';
-import { adviceQuestion } from '../../../src/shared/predict/adviceEnvironment';
+import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
 import { useSmallSamples } from './smallSamples';
 
 const ZONES: AdviceEnvironment = {
@@ -59,7 +59,7 @@ describe('the advice', () => {
   });
 
   it('is the range of the rule, whatever the seed', () => {
-    const { recommended } = recommendRange(adviceQuestion(given.request));
+    const { recommended } = recommendRange({ ...given.request, cluster: describeAdvised(given.request) });
     expect(given.recommended).toEqual(recommended);
     const other = computeAdvice({ ...given.request, seed: 15 });
     expect([other.timing, other.recommended.feasible]).toEqual([given.timing, true]);

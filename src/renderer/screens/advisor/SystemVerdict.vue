@@ -15,7 +15,6 @@ import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 import TradeOffChart from '../../widgets/curve/TradeOffChart.vue';
 import AdviceActions from './AdviceActions.vue';
-import LiveCheck from './LiveCheck.vue';
 
 const props = defineProps<{ advice: SystemAdvice }>();
 const advisor = useAdvisorStore();
@@ -63,14 +62,13 @@ const notes = computed(() => {
       </p>
     </template>
     <section
-      v-for="{ title, judged: { setting }, block } in settings"
+      v-for="{ title, block } in settings"
       :key="title"
       class="card sheet"
       :class="{ 'full-row': settings.length === 1 }"
       :aria-label="title"
     >
       <BlockList :blocks="[block]" :narrow="settings.length > 1" />
-      <LiveCheck :of="advisor.membersCheck(advice.system, setting)" :request="advice.request" />
     </section>
     <section v-if="advice.leaders.length > 0" class="card sheet full-row" aria-label="Leader placement">
       <BlockList :blocks="siteSections(advice.leaders)" />

@@ -17,10 +17,8 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { NO_FAULTS } from '../../../shared/pools/setup';
 import { diagnosedInputs } from './diagnosedInputs';
-import { checkedOn } from './liveCheck';
 import { rangeOrigin } from './rangeOrigin';
-import { advisedMembers, triedRemarks, withAdvised } from './triedOnLive';
-import type { Measurement } from '../measurement/measurement';
+import { advisedMembers, goalsForLive, triedRemarks, withAdvised } from './triedOnLive';
 import { asMeasured, DEFAULT_OPTIONS, requestOf } from '../measurement/options';
 import { useAdvisorInputs } from './useAdvisorInputs';
 
@@ -143,15 +141,11 @@ export const useAdvisorStore = defineStore('advisor', () => {
     return advisedMembers(system, setting, advice.value.request);
   }
 
-  /** Returns the recent measurement of real leader crashes of `system` with this setting, or null. */
-  function membersCheck(system: SystemId, setting: SystemSetting): Measurement | null {
-    const wanted = membersWith(system, setting);
-    return wanted && checkedOn(wanted, [measure.current, measure.before]);
-  }
-
   /** Starts a live cluster of the advised system itself and measures repeated leader crashes on it. */
   async function measureMembers(wanted: WantedCluster): Promise<void> {
-    if (blocked.value !== null || !(await applying.apply(wanted, NO_FAULTS))) return;
+    if (advice.value === null || blocked.value !== null) return;
+    const { goals, remarks } = goalsForLive(advice.value.request, measure.goals);
+    if (!(await applying.apply(wanted, NO_FAULTS, { goals }, remarks.join(' ') || undefined))) return;
     await makeWay();
     view.screen = 'live';
     await measure.start(
@@ -171,12 +165,14 @@ export const useAdvisorStore = defineStore('advisor', () => {
     const { system, request } = advice.value;
     const before = tuning.running ?? tuning.settings;
     const after = withAdvised(before, setting.timing, request);
+    const { goals, remarks } = goalsForLive(request, measure.goals);
     const message = [
       rangeOrigin(SYSTEMS[system].name, setting),
       'The live cluster now has the Advisor’s timing and environment.',
       ...triedRemarks(before, after, request),
+      ...remarks,
     ];
-    if (await applying.applyUndoably(message.join(' '), after)) view.screen = 'live';
+    if (await applying.apply(after, undefined, { goals }, message.join(' '))) view.screen = 'live';
   }
 
   return {
@@ -192,7 +188,6 @@ export const useAdvisorStore = defineStore('advisor', () => {
     stale,
     blocked,
     membersWith,
-    membersCheck,
     measureMembers,
     ask,
     stop,

@@ -7,6 +7,8 @@ import { delayInShort } from '../../../shared/delays/delayWords';
 import { NO_FAULTS, predictedExperimentOf } from '../../../shared/pools/setup';
 import type { AdviceRequest } from '../../../shared/predict/advice';
 import { sourceOf } from '../../../shared/predict/evidence';
+import { goalsOf, type Goals } from '../../../shared/predict/goals';
+import { targetSchema } from '../../../shared/results/target';
 import { ALL_SETTINGS } from '../../../shared/settings/describe';
 import { settingsWith } from '../../../shared/systems/measured';
 import { whyNotSet } from '../../../shared/systems/support';
@@ -32,7 +34,7 @@ export function withAdvised(live: ClusterSettings, timing: Timing, request: Advi
   return { ...DEFAULT_SETTINGS, durability: live.durability, ...timing, ...environmentOn(request, true) };
 }
 
-/** Names every setting of Live that `withAdvised` replaced, and what it assumed or cannot pass on. */
+/** Names every setting of Live that `withAdvised` replaced, and what it assumed. */
 export function triedRemarks(
   before: ClusterSettings,
   after: ClusterSettings,
@@ -42,13 +44,23 @@ export function triedRemarks(
     predictedExperimentOf({ settings, system: undefined, own: NO_FAULTS });
   const [was, now] = [experimentWith(before), experimentWith(after)];
   const replaced = ALL_SETTINGS.filter(({ listed, read }) => listed !== 'never' && read(was) !== read(now));
-  const { statedGoals = [], pauseMs = 0, environment } = request;
   return [
     replaced.length > 0 && `They replace ${inSeries(replaced.map(({ phrase }) => phrase(was)))}.`,
     isDiskAssumed(request) &&
-      `The disk write of ${delayInShort(environment.persist)} is the Advisor’s assumption.`,
-    (statedGoals.length > 0 || pauseMs > 0) && 'Live’s verdict does not apply the Advisor’s goals.',
+      `The disk write of ${delayInShort(request.environment.persist)} is the Advisor’s assumption.`,
   ].filter((remark) => remark !== false);
+}
+
+/** Returns the request's goals as far as Live can judge by them, with a remark on each change and omission. */
+export function goalsForLive(request: AdviceRequest, before: Goals) {
+  const stated = goalsOf(request);
+  const goals = { ...stated, splitVotes: targetSchema.safeParse(stated.splitVotes).data ?? null };
+  const remarks = [
+    !same(goals, before) && 'The Advisor’s goals replace those of Live.',
+    goals.splitVotes !== stated.splitVotes && 'The goal for split votes is beyond what Live can measure.',
+    (request.pauseMs ?? 0) > 0 && 'Live’s verdict leaves out the stall to survive.',
+  ];
+  return { goals, remarks: remarks.filter((remark) => remark !== false) };
 }
 
 /** Returns a cluster of the advised system itself. Its own disk is delayed only to a write time that the user gave. */

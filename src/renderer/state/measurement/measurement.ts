@@ -32,23 +32,22 @@ export interface LiveMeasurement extends Measurement {
   readonly trials: readonly TrialRecord[];
 }
 
-/** The latest measurement, and the last one before it that has trials. */
+/** The runs of the latest measurement. */
 export interface Measurements {
   readonly current: LiveMeasurement | null;
   /** The other runs of a comparison. */
   readonly others: readonly LiveMeasurement[];
   /** The designs if the latest measurement is a comparison; otherwise null. */
   readonly compared: readonly ClusterSettings[] | null;
-  readonly before: LiveMeasurement | null;
 }
 
-export const NO_MEASUREMENTS: Measurements = { current: null, others: [], compared: null, before: null };
+export const NO_MEASUREMENTS: Measurements = { current: null, others: [], compared: null };
 
 export function madeWord(run: Pick<Measurement, 'experiment'> | null): 'measured' | 'simulated' {
   return run?.experiment.engine === 'simulation' ? 'simulated' : 'measured';
 }
 
-/** Applies a frame's measurement progress. A new run makes the current one the previous, if that has trials. */
+/** Applies a frame's measurement progress. */
 export function reduceMeasurements(
   known: Measurements,
   { comparison, newTrials, ...first }: MeasurementFrame,
@@ -66,7 +65,6 @@ export function reduceMeasurements(
       advance((isSame && known.others[at]) || null, { ...other, newTrials: trialsOf(at) }),
     ),
     compared: share(known.compared, comparison?.designs ?? null),
-    before: !isSame && current !== null && current.done > 0 ? current : known.before,
   };
 }
 

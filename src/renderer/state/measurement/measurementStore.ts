@@ -120,7 +120,6 @@ export const useMeasurementStore = defineStore('measurement', () => {
   /** The runs of the latest measurement: one per design that a comparison measures. */
   const runs = computed(() => [known.value.current, ...known.value.others].filter((run) => run !== null));
   const compared = computed(() => known.value.compared);
-  const before = computed(() => known.value.before);
   const running = computed(() => isRunning(known.value.current));
   /**
    * Per-node and per-link conditions that a measurement keeps, or null without a cluster. During a measurement, the
@@ -164,7 +163,6 @@ export const useMeasurementStore = defineStore('measurement', () => {
     current,
     runs,
     compared,
-    before,
     running,
     starting,
     own,

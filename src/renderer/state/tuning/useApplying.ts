@@ -10,6 +10,7 @@ import { useReplacementStore } from '../cluster/replacementStore';
 import { beyondSetup, faultsKey, NO_FAULTS } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { taskOf } from '../../../shared/pools/method';
+import type { Goals } from '../../../shared/predict/goals';
 import { DEFAULT_OPTIONS, methodOptionsOf, type MeasurementOptions } from '../measurement/options';
 import { useToastStore } from '../view/toastStore';
 import { useTuningStore } from './tuningStore';
@@ -50,7 +51,7 @@ export function useApplying() {
   async function apply(
     wanted: WantedCluster,
     faults?: OwnConditions,
-    options: Partial<MeasurementOptions> = {},
+    { goals = measurement.goals, ...options }: Partial<MeasurementOptions> & { goals?: Goals } = {},
     message?: string,
   ): Promise<boolean> {
     const why = blocked();
@@ -69,9 +70,14 @@ export function useApplying() {
       (faults === undefined || faultsKey(faults) === faultsKey(ownConditionsOf(running)));
     if (!canRetune && !(await replacement.allow('Applying these settings starts a new cluster.')))
       return false;
-    const overwritten = { options: optionsBefore(options), ...(!canRetune && { faults: tuning.setup.own }) };
+    const overwritten = {
+      options: optionsBefore(options),
+      ...(!same(goals, measurement.goals) && { goals: measurement.goals }),
+      ...(!canRetune && { faults: tuning.setup.own }),
+    };
     if (!(await tuning.adopt(wanted, canRetune ? null : (faults ?? NO_FAULTS), overwritten))) return false;
     Object.assign(measurement.options, options);
+    measurement.goals = goals;
     if (message !== undefined) announce(message, overwritten);
     return true;
   }

@@ -6,7 +6,7 @@ import { changeFrom, differencesOf, lostProtectionInWords } from '../../../share
 import { hardwareInWords } from '../../../shared/pools/hardwareWords';
 import type { Pool } from '../../../shared/pools/pool';
 import { rowNameAmong, type RangeRow } from '../../../shared/pools/rangeRows';
-import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
+import { onDowntimeGoal, verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { settingInWords } from '../../../shared/predict/adviceFigures';
 import { changeInWords } from '../../../shared/predict/improvement';
@@ -92,6 +92,14 @@ export function useVerdictWords() {
     };
   }
 
+  /** Says how the current design's trials stand against the downtime goal; '' until they give a p99. */
+  function measuredAgainstGoal(): string {
+    const own = verdicts.judgement.judged.find(({ settings }) =>
+      sameDesign(settings, tuning.healthy.settings),
+    );
+    return own === undefined || own.p99.value === Infinity ? '' : onDowntimeGoal(own, 'On real nodes, it');
+  }
+
   /** Names the change that meets a downtime goal which no range does, or else the goal that can be met. */
   function wayToGoal(reachableMs: number): string {
     const remedy = improvements.offers.find(({ recommended }) => recommended.feasible);
@@ -124,7 +132,10 @@ export function useVerdictWords() {
       return { headline, why: `${why} ${wayToGoal(current.reachableGoalMs)}` };
     const confirmed = answers.other === null ? confirmation() : '';
     if (measurement.goals.p99DowntimeMs !== null)
-      return { headline, why: [why, confirmed, current.proviso].filter(Boolean).join(' ') };
+      return {
+        headline,
+        why: `${(answers.other === null && measuredAgainstGoal()) || why} ${current.proviso}`.trim(),
+      };
     if (!current.isPlainKeep || (!isBrief && openOffers.value === ''))
       return { headline, why: `${confirmed || why} ${current.proviso}`.trim() };
     const offers = isBrief ? '' : ` ${capitalised(openOffers.value)} would help.`;
