@@ -71,7 +71,6 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
   await page.goto(url);
   await page.getByText(/leads term \d+/).waitFor();
   const charts = await framesOf(browser, page);
-  await page.getByText('Details and target').click();
   const measured = await measuredHalfWidth(page);
   const halfWidths = await predictionHalfWidths(page);
   const advice = await adviceFigures(page);
@@ -104,26 +103,24 @@ async function measuredHalfWidth(page: Page): Promise<number> {
   await page.keyboard.press('m');
   await page.getByLabel('Measuring').waitFor();
   await page.getByLabel('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
-  const interval = page
-    .getByRole('row', { name: /^95% CI/ })
-    .getByRole('cell')
-    .last();
-  const [low = NaN, high = NaN] = (await interval.innerText()).split('–').map(parseFloat);
+  return halfWidthOf(page, -1);
+}
+
+/** Reads an interval from the details of the split-vote rate, which show only in the enlarged panel. */
+async function halfWidthOf(page: Page, column: number): Promise<number> {
+  const row = page.getByRole('row', { name: /^95% CI/, includeHidden: true });
+  const interval = await row.locator('td').nth(column).innerText();
+  const [low = NaN, high = NaN] = interval.split('–').map(parseFloat);
   return (high - low) / 2;
 }
 
 /** Half the width of the interval on screen, in percentage points. Each step is to a range that is not cached. */
 async function predictionHalfWidths(page: Page): Promise<number[]> {
-  const interval = page
-    .getByRole('row', { name: /^95% CI/ })
-    .getByRole('cell')
-    .first();
   const halfWidths: number[] = [];
   for (let step = 0; step < SLIDER_STEPS; step += 1) {
     await page.getByRole('slider', { name: 'Longest election timeout' }).press('ArrowRight');
     await delay(2000);
-    const [low = NaN, high = NaN] = (await interval.innerText()).split('–').map(parseFloat);
-    halfWidths.push(Number(((high - low) / 2).toFixed(2)));
+    halfWidths.push(Number((await halfWidthOf(page, 0)).toFixed(2)));
   }
   return halfWidths;
 }

@@ -46,7 +46,7 @@ const main = computed((): LabAction => {
   if (step !== 'export') return actions.useRecommended;
   return exports.hasComparison || tuning.faults !== null ? actions.exportRanges : actions.export;
 });
-const views = useTemplateRef('views');
+const card = useTemplateRef<HTMLElement>('card');
 const heading = computed(() =>
   table.rows.every(({ settings }) => hasNodeTimeouts(settings)) ? 'other nodes' : 'range',
 );
@@ -86,13 +86,17 @@ async function select(id: string): Promise<void> {
   if (row !== undefined) await ranges.select(row.settings, id);
 }
 
+function focusGoal(): void {
+  card.value?.querySelector<HTMLElement>('.goal input')?.focus();
+}
+
 function ignoreSecondClick(event: MouseEvent): void {
   if (!isFirstClick(event)) event.stopPropagation();
 }
 </script>
 
 <template>
-  <section class="card comparison magnified" :class="{ enlarged }" aria-label="Comparison">
+  <section ref="card" class="card comparison magnified" :class="{ enlarged }" aria-label="Comparison">
     <header>
       <EnlargeButton v-model="enlarged" class="enlarge" panel="the comparison" />
       <div class="main" @click.capture="ignoreSecondClick">
@@ -119,7 +123,7 @@ function ignoreSecondClick(event: MouseEvent): void {
         />
         <template v-if="invitesGoal">
           To fail over faster,
-          <button type="button" class="link" @click="views?.focusGoal()">set a downtime goal</button>.
+          <button type="button" class="link" @click="focusGoal">set a downtime goal</button>.
         </template>
       </div>
     </header>
@@ -148,7 +152,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       class="reason"
       :remarks="[{ level: 'note', brief: 'The reason for this advice', text: note }]"
     />
-    <DesignViews ref="views" class="curve" />
+    <DesignViews class="curve" />
     <WholeAnswer v-if="enlarged" class="whole" />
   </section>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
-import { computed, useTemplateRef } from 'vue';
+import { computed } from 'vue';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { DESIGN_VIEWS, useViewStore } from '../../state/view/viewStore';
@@ -20,9 +20,6 @@ const TABS = {
   failures: { name: 'Failures', question: 'Do I need PreVote and CheckQuorum?' },
 };
 const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
-
-const goal = useTemplateRef('goal');
-defineExpose({ focusGoal: () => goal.value?.focus() });
 </script>
 
 <template>
@@ -39,7 +36,7 @@ defineExpose({ focusGoal: () => goal.value?.focus() });
           {{ TABS[id].name }}
         </TabsTrigger>
       </TabsList>
-      <GoalControl ref="goal" />
+      <GoalControl />
     </div>
     <TabsContent class="view" :value="view.designView" tabindex="-1">
       <FailuresView v-if="view.designView === 'failures'" class="below" />

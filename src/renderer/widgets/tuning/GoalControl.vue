@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ChevronDown } from '@lucide/vue';
-import { computed, useTemplateRef } from 'vue';
+import { computed } from 'vue';
 import { same } from '../../../shared/basics/same';
 import { USUAL_GOALS } from '../../../shared/predict/goals';
 import { TARGET_LIMITS } from '../../../shared/results/target';
@@ -15,13 +15,10 @@ const tuning = useTuningStore();
 
 const goals = computed({ get: () => measurement.goals, set: tuning.setGoals });
 const hasOthers = computed(() => !same({ ...goals.value, p99DowntimeMs: null }, USUAL_GOALS));
-
-const root = useTemplateRef<HTMLElement>('root');
-defineExpose({ focus: () => root.value?.querySelector('input')?.focus() });
 </script>
 
 <template>
-  <div ref="root" class="goal small">
+  <div class="goal small">
     <GoalFields v-model="goals" :names="['p99DowntimeMs']" :disabled="measurement.running" />
     <PopoverButton
       label="Other goals"
