@@ -39,7 +39,6 @@ export const DEFAULT_GOAL = {
 
 /** The goals that apply only if the user states them. */
 export const FAILOVER_GOALS = ['p99DowntimeMs', 'splitVotes'] as const;
-export type FailoverGoal = (typeof FAILOVER_GOALS)[number];
 
 export { MAX_LOSS };
 /** The smallest cluster that survives a crash. */

@@ -181,7 +181,7 @@ describe('My own implementation', () => {
   });
 
   it('moves once: neither a deleted preset nor a shown notice returns', async () => {
-    const folder = await folderForTest();
+    const folder = folderForTest();
     writeFileSync(`${folder}/settings.json`, JSON.stringify({ format: 1, advisor: own({ current }) }));
     const alert = vi.fn();
     const restarted = () => new StoredPreferences(settingsFile(folder), alert).calls;

@@ -44,8 +44,7 @@ export function useAdvisorInputs() {
   const goals = computed({
     get: () => goalsOf(inputs.value),
     set: (stated) => {
-      const { goal, statedGoals = [] } = asRequested(stated);
-      edit({ goal, statedGoals });
+      edit(asRequested(stated));
     },
   });
 
