@@ -165,11 +165,11 @@ it('the JSON names the site of an added node, and the offer’s figures are thos
 it('offers the change that meets a downtime goal which no range does, and names a goal that a range meets', () => {
   const { cluster } = questionOf('--nodes 3 --latency 1 --no-blocking-writes --transport udp', '8');
   const askedFor = (p99DowntimeMs) => clusterQuestion(cluster, { ...USUAL_GOALS, p99DowntimeMs });
-  const { recommended, reachableGoalMs } = recommendRange(askedFor(200));
+  const { recommended, reachableGoalMs } = recommendRange(askedFor(300));
   expect(recommended.feasible).toBe(false);
   expect(recommendRange(askedFor(reachableGoalMs)).recommended.feasible).toBe(true);
-  const [{ change, recommended: after }] = whatHelps(askedFor(200)).improvements;
+  const [{ change, recommended: after }] = whatHelps(askedFor(300)).improvements;
   expect(after.feasible).toBe(true);
-  const changed = { ...askedFor(200), cluster: withChange(cluster, change) };
+  const changed = { ...askedFor(300), cluster: withChange(cluster, change) };
   expect(recommendRange(changed).recommended.feasible).toBe(true);
 });

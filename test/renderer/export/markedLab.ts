@@ -50,7 +50,7 @@ export class MarkedLab extends FakeLab {
     return run;
   }
 
-  override stability = (settings) => Promise.resolve({ ...STABLE, survivesPauseMs: markOf(settings) });
+  override stability = ({ cluster }) => Promise.resolve({ ...STABLE, survivesPauseMs: markOf(cluster) });
 
   override forecast = ({ settings }) => {
     if (this.isMeasuring) return Promise.reject(new Error('Nothing is simulated during a measurement.'));

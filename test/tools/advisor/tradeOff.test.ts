@@ -1,20 +1,22 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
 import { figureSvg } from '../../../src/shared/figures/figureSvg';
 import { tradeOffFigure } from '../../../src/shared/figures/tradeOffFigure';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
-import { systemIdSchema } from '../../../src/shared/systems';
+import { inputsOf } from '../../../src/shared/predict/statedEnvironment';
+import { switchesOf, systemIdSchema } from '../../../src/shared/systems';
 import { advise, adviseTradeOff } from '../../../src/tools/advisor/advise';
 import { requireWellFormed } from '../../markup';
 import { useSmallSamples } from './smallSamples';
 
-function asked({ perDay, form = {}, goal = {}, ...more }) {
+function asked({ perDay, goal = {}, ...more }) {
+  const { environment, evidence } = inputsOf({ nodes: 3 }, perDay === undefined ? undefined : { perDay });
   const request = {
     goal: { ...DEFAULT_GOAL, ...goal },
     statedGoals: 'p99DowntimeMs' in goal ? ['p99DowntimeMs'] : [],
     seed: 1,
-    ...inputsOf({ ...FIRST_ENVIRONMENT, nodes: 3, ...form }, perDay === undefined ? undefined : { perDay }),
+    environment: { ...environment, ...switchesOf(more.system) },
+    evidence,
     ...more,
   };
   const tradeOff = adviseTradeOff(request);

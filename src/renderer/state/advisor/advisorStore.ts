@@ -145,7 +145,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
   async function measureMembers(wanted: WantedCluster): Promise<void> {
     if (advice.value === null || blocked.value !== null) return;
     const { goals, remarks } = goalsForLive(advice.value.request, measure.goals);
-    if (!(await applying.apply(wanted, NO_FAULTS, { goals }, remarks.join(' ') || undefined))) return;
+    if (!(await applying.apply(wanted, NO_FAULTS, { goals }))) return;
+    // A message that offers Undo would leave as soon as the measurement starts.
+    if (remarks.length > 0) useToastStore().done(remarks.join(' '));
     await makeWay();
     view.screen = 'live';
     await measure.start(

@@ -34,6 +34,11 @@ export const useForecastStore = defineStore('forecasts', () => {
     return beyondSetup(range.experiment).length === 0 ? tuning.setupOfRun(range.experiment) : null;
   }
 
+  function questionOn(range: ClusterSettings | Pool) {
+    const setup = setupOfRange(range);
+    return setup && { ...setup, goals: measurement.goals };
+  }
+
   const maySimulate = useMaySimulate();
   const forecasts = useLabCache({
     wanted: () => {
@@ -42,12 +47,11 @@ export const useForecastStore = defineStore('forecasts', () => {
       const { rivals, others } = ranges.byUrgency;
       const offered = improvements.offers.map(({ settings }) => settings);
       return [...named, ...rivals, ...offered, ...others.slice(0, MOST_OTHERS)].flatMap(
-        (range) => setupOfRange(range) ?? [],
+        (range) => questionOn(range) ?? [],
       );
     },
-    keyOf: (setup) => `${setupKey(setup)} ${measurement.goals.p99DowntimeMs !== null}`,
-    ask: ({ settings, system, own }) =>
-      lab.lab().forecast({ settings, system, faults: own, goals: measurement.goals }),
+    keyOf: (asked) => `${setupKey(asked)} ${asked.goals.p99DowntimeMs !== null}`,
+    ask: ({ settings, system, own, goals }) => lab.lab().forecast({ settings, system, faults: own, goals }),
     // The verdict and the first curves come before the bad day, which can take seconds.
     mayAsk: () => maySimulate.value && recommendation.isComplete,
   });
@@ -69,20 +73,20 @@ export const useForecastStore = defineStore('forecasts', () => {
   }
 
   function forecastOf(range: ClusterSettings | Pool): Forecast | undefined {
-    const setup = setupOfRange(range);
-    return setup === null ? undefined : (forecasts.answerTo(setup) ?? earlyForecast(setup.settings));
+    const asked = questionOn(range);
+    return asked === null ? undefined : (forecasts.answerTo(asked) ?? earlyForecast(asked.settings));
   }
 
   /** Returns why the lab did not predict a range, or null if it has not refused. */
   function refusalOf(range: ClusterSettings | Pool): string | null {
-    const setup = setupOfRange(range);
-    return setup && forecasts.refusalOf(setup);
+    const asked = questionOn(range);
+    return asked && forecasts.refusalOf(asked);
   }
 
   /** Resolves to a range's whole forecast. During a measurement the lab predicts nothing, and the early one remains. */
   async function obtain(range: ClusterSettings | Pool): Promise<Forecast | undefined> {
-    const [setup, early] = [setupOfRange(range), forecastOf(range)];
-    return setup === null ? undefined : ((await forecasts.obtain(setup)) ?? early);
+    const [asked, early] = [questionOn(range), forecastOf(range)];
+    return asked === null ? undefined : ((await forecasts.obtain(asked)) ?? early);
   }
 
   return { forecastOf, refusalOf, obtain, setupOfRange, isComplete: forecasts.isComplete };

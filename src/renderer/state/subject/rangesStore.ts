@@ -82,6 +82,7 @@ export const useRangesStore = defineStore('ranges', () => {
     return { rivals, others: pools.value.filter((pool) => !rivals.includes(pool)) };
   });
 
+  const questionOn = (settings: ClusterSettings) => ({ ...setupWith(settings), goals: measurement.goals });
   const stabilities = useLabCache({
     wanted: () =>
       [
@@ -89,18 +90,17 @@ export const useRangesStore = defineStore('ranges', () => {
         recommendation.current?.settings ?? tuning.healthy.settings,
         ...[...byUrgency.value.rivals, ...byUrgency.value.others].map(designOf),
         ...improvements.offers.map(({ settings }) => settings),
-      ].map(setupWith),
-    keyOf: (setup) => `${setupKey(setup)} ${measurement.goals.spuriousPerDay}`,
-    ask: ({ settings, system }) =>
-      lab.lab().stability({ cluster: { ...settings, system }, goals: measurement.goals }),
+      ].map(questionOn),
+    keyOf: (asked) => `${setupKey(asked)} ${asked.goals.spuriousPerDay}`,
+    ask: ({ settings, system, goals }) => lab.lab().stability({ cluster: { ...settings, system }, goals }),
     mayAsk: () => lab.connection.kind === 'connected' && tuning.isKnown && !tuning.dragging,
   });
-  const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(setupWith(settings));
+  const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(questionOn(settings));
 
   /** Resolves to a `stabilityOf` for the pools at the time of the call, once the lab has calculated them all. */
   async function obtainStabilities(): Promise<typeof stabilityOf> {
     const all = pools.value.map(designOf);
-    const known = await Promise.all(all.map((settings) => stabilities.obtain(setupWith(settings))));
+    const known = await Promise.all(all.map((settings) => stabilities.obtain(questionOn(settings))));
     return (settings) => known[all.findIndex((other) => sameDesign(other, settings))];
   }
 
