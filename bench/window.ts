@@ -103,14 +103,12 @@ async function measuredHalfWidth(page: Page): Promise<number> {
   await page.keyboard.press('m');
   await page.getByLabel('Measuring').waitFor();
   await page.getByLabel('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
-  return halfWidthOf(page, -1);
+  return halfWidthOf(page);
 }
 
-/** Reads an interval from the details of the split-vote rate, which show only in the enlarged panel. */
-async function halfWidthOf(page: Page, column: number): Promise<number> {
-  const row = page.getByRole('row', { name: /^95% CI/, includeHidden: true });
-  const interval = await row.locator('td').nth(column).innerText();
-  const [low = NaN, high = NaN] = interval.split('–').map(parseFloat);
+async function halfWidthOf(page: Page): Promise<number> {
+  const interval = await page.getByLabel('Split-vote rate').getByText(/^95% CI/).innerText();
+  const [low = NaN, high = NaN] = interval.replace('95% CI', '').split('–').map(parseFloat);
   return (high - low) / 2;
 }
 
@@ -120,7 +118,7 @@ async function predictionHalfWidths(page: Page): Promise<number[]> {
   for (let step = 0; step < SLIDER_STEPS; step += 1) {
     await page.getByRole('slider', { name: 'Longest election timeout' }).press('ArrowRight');
     await delay(2000);
-    halfWidths.push(Number((await halfWidthOf(page, 0)).toFixed(2)));
+    halfWidths.push(Number((await halfWidthOf(page)).toFixed(2)));
   }
   return halfWidths;
 }

@@ -70,7 +70,8 @@ export function whyNoneIsLeft(
 export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
   const context = { ...subjects, nameOf: namesIn(verdict, subjects.differencesOf) };
   const { headline, why } = standingInWords(verdict, context);
-  return { headline, why: sentences(onDowntimeGoal(context.chosen, context.nameOf(context.chosen)), why) };
+  const subject = verdict.best.length === 1 ? 'It' : context.nameOf(context.chosen);
+  return { headline, why: sentences(onDowntimeGoal(context.chosen, subject), why) };
 }
 
 function standingInWords(verdict: RangesVerdict, context: Context): VerdictWords {

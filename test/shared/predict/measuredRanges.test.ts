@@ -350,10 +350,10 @@ describe('with a downtime goal of 1000 ms', () => {
       return verdictInWords(verdict, { chosen: chosenRange(verdict), currentId: slow.id }).why;
     };
     expect(whyOf([slow, lowered])).toMatch(
-      /^500–1000 ms meets your goal of 1000 ms, with a p99 of 950 ms\. 1000–2000 ms misses it, with a p99 of 1890 ms\./,
+      /^It meets your goal of 1000 ms, with a p99 of 950 ms\. 1000–2000 ms misses it, with a p99 of 1890 ms\./,
     );
     expect(whyOf([slow, at(600, 1200, 1150, busy(1150, 1170))])).toMatch(
-      /^600–1200 ms misses your goal of 1000 ms, with a p99 of 1150 ms\./,
+      /^It misses your goal of 1000 ms, with a p99 of 1150 ms\./,
     );
     expect(whyOf([slow, at(700, 900, 900)])).toContain('But it is fragile');
   });

@@ -172,7 +172,7 @@ const remarks = computed((): Remark[] => {
       <WhoWins v-if="hasWinners && !areWinnersFew" />
       <SubjectLine />
       <p v-if="!arePartsNotable" class="soft small">{{ parts }}</p>
-      <PredictionTable />
+      <PredictionTable v-if="enlarged" />
     </div>
   </section>
 </template>
