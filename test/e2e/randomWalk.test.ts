@@ -146,15 +146,17 @@ class Walk {
     await expect.poll(() => window.ranges.count()).toBe(new Set(this.listed.map(keyOf)).size);
     expect(await window.measuredRate.count()).toBe(Math.min(1, matching.length));
 
-    const measured = window.field('Predicted and measured').locator('td:nth-of-type(2)');
+    await window.button('Enlarge the split-vote rate').click();
+    const cells = window.field('Predicted and measured').locator('td:nth-of-type(2)');
+    await cells.first().waitFor();
+    const measured = (await cells.allTextContents()).map((text) => text.trim());
+    await window.button('Restore size').click();
     if (matching.length === 0) {
-      expect(new Set((await measured.allTextContents()).map((text) => text.trim()))).toEqual(
-        new Set(['n/a']),
-      );
+      expect(new Set(measured)).toEqual(new Set(['n/a']));
     } else {
       const rows = await this.exportAsShown(setup, window.measuredRate);
       expect(runIdsOf(rows)).toEqual(matching.toSorted());
-      const [rate, , p50] = (await measured.allTextContents()).map((text) => text.trim());
+      const [rate, , p50] = measured;
       expect(rate).toBe(rateOf(rows));
       const chart = window.field('Downtime').getByRole('img', { name: /^Downtime after/ });
       expect(await chart.getAttribute('aria-label')).toContain(`median ${p50}`);

@@ -228,3 +228,6 @@ export function selectOf(label: string): HTMLSelectElement {
   const tag = [...document.querySelectorAll('label')].find((one) => one.textContent.trim() === label);
   return document.querySelector<HTMLSelectElement>(`#${CSS.escape(tag!.htmlFor)}`)!;
 }
+
+/** Enlarges the card of the split-vote rate, which then has its table of details. */
+export const showDetails = () => click(document.querySelector('[aria-label="Enlarge the split-vote rate"]'));

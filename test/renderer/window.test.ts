@@ -5,7 +5,7 @@ import { PRESETS } from '../../src/shared/systems/presets';
 import { LabError } from '../../src/shared/basics/errors';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { parsePlaces } from '../../src/shared/delays/placesText';
-import { choose, click, oneWindow, settle, type, type OpenWindow } from './support';
+import { choose, click, oneWindow, showDetails, settle, type, type OpenWindow } from './support';
 import { eventually } from '../eventually';
 
 const { start, opened, lastCall } = oneWindow();
@@ -130,6 +130,7 @@ describe('the settings panel', () => {
     lab.simulate = false;
     await pass(1500);
     await type(field('to'), '250');
+    await showDetails();
     expect(text()).toMatch(/split votes ?≈11% ?n\/a/);
     expect(text()).toMatch(/downtime p50 ?n\/a ?n\/a/);
   });
@@ -147,6 +148,7 @@ describe('the settings panel', () => {
     lab.cluster!.knowsHeartbeats = false;
     await pass(1500);
     await type(field('to'), '250');
+    await showDetails();
     await eventually(() => {
       expect(text()).toMatch(/spurious elections ?n\/a/);
     });
@@ -175,6 +177,7 @@ describe('the settings panel', () => {
     await lab.stopMeasure();
     await pass(100);
     await click(button('Live'));
+    await showDetails();
     await eventually(() => {
       expect(text()).toMatch(/downtime p50 ?\d+ ms/);
     });
@@ -564,6 +567,7 @@ describe('measuring in the window', () => {
     const cancelled = new LabError('cancelled', 'The prediction was cancelled.');
     vi.spyOn(lab, 'agreement').mockRejectedValueOnce(cancelled);
     await pass(60_000);
+    await showDetails();
     expect(text()).toMatch(/Compared with the model.*Downtime ?(agrees|differs)/);
     expect(text()).not.toContain(cancelled.message);
   });
@@ -573,6 +577,7 @@ describe('measuring in the window', () => {
     expect(lab.calls.some(({ name }) => name === 'agreement')).toBe(false);
     await pass(60_000);
     expect(lab.calls.filter(({ name }) => name === 'agreement')).toHaveLength(1);
+    await showDetails();
     expect(text()).toMatch(
       /Compared with the model.*Downtime ?(agrees|differs).*Split votes ?(agree|differ)/,
     );
@@ -595,6 +600,7 @@ describe('measuring in the window', () => {
     await pass(150);
     // A trial's own crash takes one more away, but is not of the conditions.
     expect(lab.cluster!.snapshot().nodes.filter(({ process }) => process === 'crashed')).toHaveLength(2);
+    await showDetails();
     expect(text()).toContain('3 of 5 left to vote');
     await pass(5000);
     await press('r');

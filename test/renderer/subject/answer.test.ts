@@ -12,7 +12,7 @@ import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { memoryStorage } from '../../service/memoryStorage';
 import { storedRun } from './storedRun';
-import { click, oneWindow, type } from '../support';
+import { click, oneWindow, showDetails, type } from '../support';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
 import type { MeasurementRequest } from '../../../src/shared/contract/measurement';
@@ -92,6 +92,7 @@ it('Live marks a range that deposes healthy leaders only on a bad day as unstabl
 
 it('the details name the load that is simulated in place of a higher one', async () => {
   await live({ clientLoadPerSecond: 1500 }, []);
+  await showDetails();
   expect(document.querySelector('[aria-label="Predicted and measured"]').textContent).toContain(
     '200 commands per second in place of 1500/s',
   );
@@ -420,6 +421,7 @@ it('a prediction by formula alone is withdrawn during a measurement', async () =
   expect(card()).toContain('by formula');
   await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
   await pass(3000);
+  await showDetails();
   expect(card()).toMatch(/Measuring.*The prediction follows when the measurement ends/);
   expect(card()).not.toContain('Settings alone');
 });

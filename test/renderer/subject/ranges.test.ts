@@ -12,7 +12,7 @@ import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { ownConditionsOf } from '../../../src/shared/experiment/ownConditions';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';
-import { click, oneWindow, settle } from '../support';
+import { click, oneWindow, showDetails, settle } from '../support';
 import { storedRun } from './storedRun';
 
 const { start, opened, lastCall } = oneWindow();
@@ -59,6 +59,7 @@ describe('the table on Live', () => {
       expect.stringMatching(/^150–300 ms current \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| predicted$/),
       expect.stringMatching(/^150–500 ms recommended \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| predicted$/),
     ]);
+    await showDetails();
     expect(document.querySelector('[aria-label="Predicted and measured"]').textContent).toMatch(
       /pause survived ?75 ms/,
     );

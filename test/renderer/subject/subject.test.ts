@@ -10,7 +10,7 @@ import { useActions } from '../../../src/renderer/actions/useActions';
 import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
 import { memoryStorage } from '../../service/memoryStorage';
 import type { FakeOptions } from '../fakeLab';
-import { choose, click, oneWindow, type, type OpenWindow, showMoreSettings } from '../support';
+import { choose, click, oneWindow, showDetails, type, type OpenWindow, showMoreSettings } from '../support';
 
 const { start, opened, lastCall } = oneWindow();
 
@@ -87,6 +87,7 @@ describe('the table, charts and Export', () => {
     const window = await live();
     const wide = await measure(4);
     await retune(170);
+    await showDetails();
     expect(rates()).toEqual(['n/a', undefined]);
     await window.press('e');
     expect(lastCall('exportRun')).toBeUndefined();
@@ -153,6 +154,7 @@ describe('the table, charts and Export', () => {
     for (const { runId } of [older, newer]) await window.lab.deleteRun(runId);
     await press('Runs');
     await press('Live');
+    await showDetails();
     expect([points(), rates()]).toEqual([[], ['n/a', undefined]]);
   });
 
