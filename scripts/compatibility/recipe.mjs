@@ -50,6 +50,7 @@ const CLUSTER = {
 const SETTINGS = {
   cluster: CLUSTER,
   waitingEdits: { nodes: 5, blockingWrites: true },
+  goals: { p99DowntimeMs: 2000, spuriousPerDay: 0.5, heartbeatsPerSecond: null },
   advisor: {
     system: 'etcd',
     goal: { p99DowntimeMs: 9000, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: null },
@@ -58,23 +59,7 @@ const SETTINGS = {
     observedForMs: {},
     pausesMs: { etcd: 2500 },
     loggedPauses: { etcd: { stalls: 2, elections: 1, isSync: true } },
-    followsLive: false,
-    form: {
-      nodes: 3,
-      places: null,
-      roundTripMs: 1,
-      roundTripP99Ms: 2,
-      persistMs: 5,
-      persistP99Ms: 8,
-      lossPercent: 0,
-      stallsPerDay: 12,
-      stallMs: 200,
-      preVote: true,
-      checkQuorum: true,
-      transport: 'udp',
-      blockingWrites: true,
-      entered: ['nodes'],
-    },
+    environment: { nodes: 3, persist: { kind: 'fixed', ms: 5 }, writesPerSecond: 50 },
     presentKeys: {},
   },
 };

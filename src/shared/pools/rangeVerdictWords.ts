@@ -236,11 +236,16 @@ export function onDowntimeGoal(range: JudgedRange, name: string): string {
   if (downtimeGoalMs === undefined) return '';
   if (!meetsDowntimeGoal(range)) return `${name} ${missInWords({ ...range, missed: ['p99DowntimeMs'] })}.`;
   const fault = risk === 'unstable' ? risk : isFragile && 'fragile';
-  const measured =
+  const [goal, measured] = [
+    `your goal of ${threeDigits(downtimeGoalMs)} ms`,
+    `a p99 of ${duration(p99.value)}`,
+  ];
+  return sentences(
     p99.value > downtimeGoalMs
-      ? `as predicted: its p99 of ${duration(p99.value)} is within chance of that`
-      : `with a p99 of ${duration(p99.value)}`;
-  return `${name} meets your goal of ${threeDigits(downtimeGoalMs)} ms, ${measured}.${fault ? ` But it ${whyUnfit(fault, range)}.` : ''}`;
+      ? `${name} is predicted to meet ${goal}, but measured ${measured}. More trials would show whether that is chance.`
+      : `${name} meets ${goal}, with ${measured}.`,
+    fault && `But it ${whyUnfit(fault, range)}.`,
+  );
 }
 
 function whyAlike(tied: readonly JudgedRange[]): string {

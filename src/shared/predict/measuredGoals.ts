@@ -20,6 +20,17 @@ export function judgedByGoals(range: JudgedRange, splits: Counts, nodes: number,
   };
 }
 
+/** Returns undefined if only the prediction says that the range meets the downtime goal, against its measured p99. */
+export function meetsGoals({
+  risk,
+  missed = [],
+  p99,
+  downtimeGoalMs = Infinity,
+}: JudgedRange): boolean | undefined {
+  if (risk === 'unstable' || missed.length > 0) return false;
+  return p99.value > downtimeGoalMs ? undefined : true;
+}
+
 /**
  * The prediction decides unless the trials refute it, because a few hundred give a p99 only roughly. They also lack the
  * user's writes, so they get the predicted delay of a busy leader added.

@@ -173,3 +173,10 @@ it('offers the change that meets a downtime goal which no range does, and names 
   const changed = { ...askedFor(300), cluster: withChange(cluster, change) };
   expect(recommendRange(changed).recommended.feasible).toBe(true);
 });
+
+it('calls a range enough without a trait only if it meets the downtime goal', () => {
+  const { cluster } = questionOf('--nodes 5 --latency 15 --loss 1%');
+  const enoughFor = (p99DowntimeMs) =>
+    recommendRange(clusterQuestion(cluster, { ...USUAL_GOALS, p99DowntimeMs })).withoutTraits;
+  expect([enoughFor(1000)?.traits, enoughFor(200)]).toEqual([['transport'], null]);
+});

@@ -26,7 +26,7 @@ import {
 import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import { isWorthChanging, splitsClearlyLess } from '../../../shared/results/rangeRule';
 import { isFragile } from './fragility';
-import { chooseRange } from './recommendRange';
+import { chooseRange, missesDowntimeGoal } from './recommendRange';
 import { causesOf } from '../removedInputs';
 import { withShownFigures } from '../shownFigures';
 import { modelOf, type ClusterModel } from '../clusterModel';
@@ -87,11 +87,6 @@ function isWorthAsShown({ outlook: from }: AdvicePoint, { outlook: to }: AdviceP
   );
 }
 
-function missesDowntimeGoal(question: RangeQuestion, { outlook }: AdvicePoint): boolean {
-  const goal = goalsInForce(question);
-  return goal.p99DowntimeMs < Infinity && !meets(goal, 'p99DowntimeMs', outlook);
-}
-
 interface Advised {
   readonly point: AdvicePoint;
   readonly estimate: Crashes;
@@ -114,7 +109,7 @@ function betterWith(change: Change, question: RangeQuestion, before: Advised, si
   const estimate = model.crashesAt(point, size);
   const [from, to] = [before.estimate.compared(), estimate.compared()];
   const mostTail = splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 : SHORTER_TAIL;
-  if (point.feasible && missesDowntimeGoal(question, before.point)) return { point, estimate };
+  if (point.feasible && missesDowntimeGoal(question, before.point.outlook)) return { point, estimate };
   const isBetter =
     estimate.p99Ms() < Infinity &&
     estimate.tailMs <= mostTail * before.estimate.tailMs &&
@@ -133,7 +128,7 @@ function mayBeBetter(small: Crashes, before: Advised): boolean {
 function isHopeless(changed: ClusterModel, question: RangeQuestion, before: Advised): boolean {
   const { point } = before;
   return (
-    !missesDowntimeGoal(question, point) &&
+    !missesDowntimeGoal(question, point.outlook) &&
     isSameMinAndHeartbeat(point, timeoutsOf(question.cluster)) &&
     !mayBeBetter(changed.crashesAt(point, MEDIUM), before)
   );
@@ -170,7 +165,7 @@ export function improvementsFor(
   const { cluster } = question;
   if (advised.heartbeatMs > advised.minMs) return [];
   const before = { point: advised, estimate: modelOf(cluster).crashesAt(advised, USUAL_SAMPLE) };
-  const isGoalMissed = missesDowntimeGoal(question, advised);
+  const isGoalMissed = missesDowntimeGoal(question, advised.outlook);
   const isRemedy = ({ point }: Advised): number => Number(isGoalMissed && point.feasible);
   const promising = changesToTry(cluster, isGoalMissed)
     .flatMap((changes) => ranked(changes, question, before))

@@ -14,6 +14,7 @@ import {
   timeoutsOf,
   withTimeouts,
   type AdvicePoint,
+  type Outlook,
   type RangeAdvice,
   type Recommendation,
   type Timeouts,
@@ -183,9 +184,7 @@ export function adviseRange(question: RangeQuestion, size: SampleSize = USUAL_SA
 export function recommendRange(question: RangeQuestion, size?: SampleSize): Recommendation {
   const advice = adviseRange(question, size);
   const { recommended, badDay } = advice;
-  const goal = goalsInForce(question);
-  const missesGoal =
-    badDay !== null && goal.p99DowntimeMs < Infinity && !meets(goal, 'p99DowntimeMs', recommended.outlook);
+  const missesGoal = badDay !== null && missesDowntimeGoal(question, recommended.outlook);
   return {
     ...advice,
     fragileWidthMs: fragileWidthOf(advice, question.cluster),
@@ -217,18 +216,23 @@ function hardshipOf({ cured, deciding }: Instabilities, rule: StabilityRule): Fa
   return instability;
 }
 
+export function missesDowntimeGoal(question: RangeQuestion, outlook: Outlook): boolean {
+  const goal = goalsInForce(question);
+  return goal.p99DowntimeMs < Infinity && !meets(goal, 'p99DowntimeMs', outlook);
+}
+
 function withoutDowntimeGoal(question: RangeQuestion): RangeQuestion {
   return { ...question, statedGoals: question.statedGoals?.filter((name) => name !== 'p99DowntimeMs') };
 }
 
-/** Returns what the user would be advised after ruling out the unstated traits; null if they change nothing. */
+/** Returns what the user would be advised after ruling out the unstated traits; null if they change nothing, or too little for a downtime goal. */
 function withoutTraits(question: RangeQuestion, advised: Timeouts): WithoutTraits | null {
   const { cluster } = question;
   const unstated = unstatedTraits(cluster);
   const ruledOut = { ...cluster, ...stating(unstated, false) };
-  const { minMs, maxMs, heartbeatMs } = chooseRange({ ...question, cluster: ruledOut }).recommended;
+  const { minMs, maxMs, heartbeatMs, outlook } = chooseRange({ ...question, cluster: ruledOut }).recommended;
   const enough = { minMs, maxMs, heartbeatMs };
-  if (isSameSetting(enough, advised)) return null;
+  if (isSameSetting(enough, advised) || missesDowntimeGoal(question, outlook)) return null;
   const alone = unstated.filter((trait) => ruleFor(question, [trait]).isSteadier(advised, enough));
   return { ...enough, traits: alone.length > 0 ? alone : unstated };
 }

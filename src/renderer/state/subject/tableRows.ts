@@ -3,6 +3,7 @@ import { hasDesign, sameDesign } from '../../../shared/pools/design';
 import { differencesBeside } from '../../../shared/pools/designNames';
 import { isAlike, type Pool } from '../../../shared/pools/pool';
 import { rangeRows, standingIn, type RangeRow } from '../../../shared/pools/rangeRows';
+import { meetsGoals } from '../../../shared/predict/measuredGoals';
 import { poolOf, type Judgement } from './verdict';
 
 export type TableRow = RangeRow & { readonly settings: ClusterSettings; readonly measured: Pool | null };
@@ -59,7 +60,7 @@ export function tableRows({ current, pools, isRunning, offers, judgement }: Tabl
       offer: offers.find(({ settings }) => isRowOf(row, settings))?.words,
       isConfirmed: judgement.confirmedAgainst !== undefined && id === verdict?.chosen.id,
       standing: standingIn(verdict, id),
-      meetsGoals: judged && judged.risk !== 'unstable' && judged.missed?.length === 0,
+      meetsGoals: judged && meetsGoals(judged),
     };
   });
 }

@@ -89,7 +89,8 @@ export const useTableStore = defineStore('table', () => {
       stability: hasPanelSetup(row) ? ranges.stabilityOf(row.settings) : undefined,
       forecast: forecasts.forecastOf(rangeOf(row)),
       colour: colourOf(row.settings),
-      meetsGoals: row.meetsGoals ?? (row.isRecommended ? recommendation.recent?.meetsGoals : undefined),
+      meetsGoals:
+        row.measured === null && row.isRecommended ? recommendation.recent?.meetsGoals : row.meetsGoals,
     })),
   );
   /** The rows by their claim to be in view. */

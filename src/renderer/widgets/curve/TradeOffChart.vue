@@ -19,15 +19,13 @@ const props = defineProps<{
 }>();
 
 const chart = computed(() => tradeOffFigure({ ...props.tradeOff, colourOf: props.colourOf }, props.request));
+/** Within a plot, the legend has no room for the marked settings, or for the case in which a range is unstable. */
 const key = computed(() => {
   const { description, height, x, y, layers } = chart.value;
-  return {
-    description,
-    height,
-    x,
-    y,
-    layers: layers.filter(({ kind }) => !props.colourOf || kind !== 'dots'),
-  };
+  const brief = layers
+    .filter(({ kind }) => kind !== 'dots')
+    .map((layer) => (layer.name?.startsWith('unstable') ? { ...layer, name: 'unstable' } : layer));
+  return { description, height, x, y, layers: props.nested ? brief : layers };
 });
 
 function pointsNear(ms: number): TradePoint[] {

@@ -97,7 +97,7 @@ export function useVerdictWords() {
     const own = verdicts.judgement.judged.find(({ settings }) =>
       sameDesign(settings, tuning.healthy.settings),
     );
-    return own === undefined || own.p99.value === Infinity ? '' : onDowntimeGoal(own, 'On real nodes, it');
+    return own === undefined || own.p99.value === Infinity ? '' : onDowntimeGoal(own, 'It');
   }
 
   /** Names the change that meets a downtime goal which no range does, or else the goal that can be met. */
