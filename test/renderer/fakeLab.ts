@@ -34,11 +34,9 @@ import type { Comparison, ComparisonRequest } from '../../src/shared/results/run
 import { seededRandom } from '../../src/node/random';
 import type {
   Figure16Measurement,
-  Figure16Request,
   MeasureFigure16Request,
   ReproducedLine,
   ThesisWanComparison,
-  ThesisWanRequest,
 } from '../../src/shared/reference/reference';
 import { expectedSpurious } from '../../src/lab/predict/expectedSpurious';
 import { RunCatalog } from '../../src/lab/runs/catalog';
@@ -746,12 +744,12 @@ export class FakeLab implements LabApi {
     });
   }
 
-  reproduceFigure16(request: Figure16Request): Promise<ReproducedLine> {
+  reproduceFigure16(request): Promise<ReproducedLine> {
     this.calls.push({ name: 'reproduceFigure16', argument: request });
     return REFERENCES.reproduceFigure16({ ...request, trials: 40 });
   }
 
-  reproduceThesisWan(request: ThesisWanRequest): Promise<ThesisWanComparison> {
+  reproduceThesisWan(request): Promise<ThesisWanComparison> {
     this.calls.push({ name: 'reproduceThesisWan', argument: request });
     return REFERENCES.reproduceThesisWan({ ...request, trials: 40 });
   }

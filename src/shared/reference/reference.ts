@@ -104,7 +104,6 @@ export const figure16RequestSchema = z.strictObject({
   trials,
   seed: seedSchema,
 });
-export type Figure16Request = z.infer<typeof figure16RequestSchema>;
 
 export const thesisWanRequestSchema = z.strictObject({
   /** 0-based index into `THESIS_WAN_SETTINGS`. */
@@ -115,7 +114,6 @@ export const thesisWanRequestSchema = z.strictObject({
   trials,
   seed: seedSchema,
 });
-export type ThesisWanRequest = z.infer<typeof thesisWanRequestSchema>;
 
 export interface ReproducedLine {
   readonly comparison: Figure16Comparison;
