@@ -182,22 +182,6 @@ export function notValidated(name: string): string {
 
 /** Builds a `RaftSystem` from a definition, hiding the system-specific `Keys` type. */
 export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSystem {
-  const {
-    id,
-    name,
-    about,
-    sources,
-    place,
-    rollout,
-    notes,
-    needs,
-    validation,
-    slowDisk,
-    maxGrowth,
-    noticesCrash,
-    guidelines = [],
-    preVoteOff,
-  } = definition;
   const configuration: RaftSystem['configuration'] = (text, sections = [text], inherited, chosen) =>
     configurationOf(
       definition,
@@ -205,20 +189,8 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
       inherited !== undefined,
     );
   return {
-    id,
-    name,
-    about,
-    sources,
-    place,
-    rollout,
-    notes,
-    guidelines,
-    needs,
-    validation,
-    slowDisk,
-    ...(maxGrowth !== undefined && { maxGrowth }),
-    ...(noticesCrash && { noticesCrash }),
-    ...(preVoteOff !== undefined && { preVoteOff }),
+    ...definition,
+    guidelines: definition.guidelines ?? [],
     syntax: definition,
     timingKeys: timingKeysOf(definition),
     installed: settingOf(definition, definition.defaultKeys),
