@@ -10,36 +10,26 @@ defineProps<{
   disabled?: boolean;
 }>();
 const emit = defineEmits<{ change: [part: Partial<Load>] }>();
+
+/** `scale` is the value of a field per unit of its part of the load. */
+const NUMBERS = [
+  { id: 'clients', key: 'clients', scale: 1 },
+  { id: 'valueSize', key: 'valueBytes', scale: 1 },
+  { id: 'reads', key: 'reads', scale: 100 },
+  { id: 'keySkew', key: 'keySkew', scale: 1 },
+] as const;
 </script>
 
 <template>
   <NumberField
-    v-if="!without?.has('clients')"
-    :model-value="load.clients ?? 0"
-    v-bind="settingNumberField('clients')"
+    v-for="{ id, key, scale } in NUMBERS.filter((field) => !without?.has(field.id))"
+    :key="id"
+    :model-value="(load[key] ?? 0) * scale"
+    v-bind="settingNumberField(id)"
     :disabled="disabled"
-    @update:model-value="emit('change', closedLoad($event))"
-  />
-  <NumberField
-    v-if="!without?.has('valueSize')"
-    :model-value="load.valueBytes ?? 0"
-    v-bind="settingNumberField('valueSize')"
-    :disabled="disabled"
-    @update:model-value="emit('change', { valueBytes: $event || null })"
-  />
-  <NumberField
-    v-if="!without?.has('reads')"
-    :model-value="(load.reads ?? 0) * 100"
-    v-bind="settingNumberField('reads')"
-    :disabled="disabled"
-    @update:model-value="emit('change', { reads: $event / 100 || null })"
-  />
-  <NumberField
-    v-if="!without?.has('keySkew')"
-    :model-value="load.keySkew ?? 0"
-    v-bind="settingNumberField('keySkew')"
-    :disabled="disabled"
-    @update:model-value="emit('change', { keySkew: $event || null })"
+    @update:model-value="
+      emit('change', key === 'clients' ? closedLoad($event) : { [key]: $event / scale || null })
+    "
   />
   <div v-if="!without?.has('leaseReads')" class="full-row">
     <SwitchRow
