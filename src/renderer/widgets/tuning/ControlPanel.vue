@@ -2,9 +2,9 @@
 import { Undo2 } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
-import type { ClusterSettings, Retune } from '../../../shared/cluster/settings';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { predictedWrite } from '../../../shared/experiment/chargedWrites';
-import { SETTINGS } from '../../../shared/settings/settings';
+import { SETTINGS, SWITCHES } from '../../../shared/settings/settings';
 import { SYSTEMS } from '../../../shared/systems';
 import { whyNotSet } from '../../../shared/systems/support';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -33,10 +33,10 @@ const lab = useLabStore();
 const toasts = useToastStore();
 const pingLoss = usePingLossStore();
 
+const PRE_VOTE =
+  'A node checks that it could win before it starts an election, so a partitioned node does not rejoin with a higher term (thesis §9.6). Such a node can still depose a healthy leader unless CheckQuorum is on too.';
+
 const enlarged = ref(false);
-const tunable = <Key extends keyof Retune>(key: Key) =>
-  computed({ get: () => tuning.entered[key], set: (value) => void tuning.change({ [key]: value }) });
-const heartbeat = tunable('heartbeatMs');
 /** The live voters, joined so that a frame changes nothing. Undefined if the links are those of the next cluster. */
 const voters = computed(() =>
   lab.running === null || tuning.isNew || lab.running.system !== tuning.system
@@ -51,12 +51,6 @@ const servers = computed(() => {
 const assumedWrite = computed(() =>
   predictedWrite({ ...tuning.entered, system: tuning.system, persist: null }),
 );
-const preVote = tunable('preVote');
-const checkQuorum = tunable('checkQuorum');
-const nodes = computed({
-  get: () => tuning.entered.nodes,
-  set: resize,
-});
 /** Returns the reason why the selected system does not support a setting, or null if it does. */
 const fixed = computed(() => (setting: keyof ClusterSettings) => whyNotSet(setting, tuning.system));
 
@@ -91,10 +85,11 @@ function editLinks(links: Links): void {
     </header>
     <div class="form">
       <NumberField
-        v-model="nodes"
+        :model-value="tuning.entered.nodes"
         v-bind="numberLimits('nodes')"
         label="Nodes"
         tip="Cluster size, one process per node. Changing it replaces the running cluster."
+        @update:model-value="resize"
       />
       <LinkFields :servers="servers" :ids="ids" inline @change="editLinks" />
       <DiskFields
@@ -106,7 +101,7 @@ function editLinks(links: Links): void {
       />
       <TimeoutRange />
       <NumberField
-        v-model="heartbeat"
+        :model-value="tuning.entered.heartbeatMs"
         v-bind="numberLimits('heartbeat')"
         label="Heartbeat"
         :disabled="fixed('heartbeatMs') !== null"
@@ -114,23 +109,18 @@ function editLinks(links: Links): void {
           fixed('heartbeatMs') ??
           'How often the leader sends a heartbeat. The default is half the minimum election timeout, as in the Raft paper’s Figure 16.'
         "
+        @update:model-value="tuning.change({ heartbeatMs: $event })"
       />
       <div class="wide"><MoreSettings /></div>
       <div class="switches">
         <SwitchRow
-          v-model="preVote"
-          label="PreVote"
-          :disabled="fixed('preVote') !== null"
-          :tip="
-            fixed('preVote') ??
-            'A node checks that it could win before it starts an election, so a partitioned node does not rejoin with a higher term (thesis §9.6). Such a node can still depose a healthy leader unless CheckQuorum is on too.'
-          "
-        />
-        <SwitchRow
-          v-model="checkQuorum"
-          label="CheckQuorum"
-          :disabled="fixed('checkQuorum') !== null"
-          :tip="fixed('checkQuorum') ?? SETTINGS.checkQuorum.about"
+          v-for="id in SWITCHES"
+          :key="id"
+          :model-value="tuning.entered[id]"
+          :label="SETTINGS[id].label"
+          :disabled="fixed(id) !== null"
+          :tip="fixed(id) ?? (id === 'preVote' ? PRE_VOTE : SETTINGS[id].about)"
+          @update:model-value="tuning.change({ [id]: $event })"
         />
       </div>
     </div>
