@@ -44,18 +44,6 @@ const DURABILITIES: readonly { readonly value: Durability; readonly name: string
   { value: 'memory', name: 'memory' },
 ];
 
-const lossPercent = computed({
-  get: () => tuning.entered.loss * 100,
-  set: (value) => void tuning.change({ loss: value / 100 }),
-});
-const load = computed({
-  get: () => tuning.entered.clientLoadPerSecond,
-  set: (value) => void tuning.change(openLoad(value)),
-});
-const durability = computed({
-  get: () => tuning.entered.durability,
-  set: (value) => void tuning.edit({ durability: value }),
-});
 const system = computed({ get: () => tuning.system, set: tuning.planSystem });
 /** Returns the reason why the selected system does not support a setting, or null if it does. */
 const fixed = (setting: keyof ClusterSettings): string | null => whyNotSet(setting, tuning.system);
@@ -64,7 +52,6 @@ const loadTip = computed(() => {
   const demonstrates = isDemonstrationLoad(tuning.entered) ? ' The default only demonstrates commits.' : '';
   return `${SETTINGS.load.about}${demonstrates}`;
 });
-const writeRate = computed(() => tuning.entered.writesPerSecond ?? null);
 /** The write rate that applies while its field is empty. */
 const impliedRate = computed(
   () => describeCluster({ ...tuning.wanted, writesPerSecond: null }).writesPerSecond,
@@ -74,7 +61,7 @@ const impliedRate = computed(
 const isMarked = computed(() => {
   const { entered } = tuning;
   const hasOtherLoad = tuning.system === undefined && !isSameLoad(entered, FIRST_SETTINGS);
-  const isStated = Boolean(entered.stalls) || writeRate.value !== null || entered.loss > 0;
+  const isStated = Boolean(entered.stalls) || entered.writesPerSecond != null || entered.loss > 0;
   return (
     isStated ||
     traitsInWords(entered).length > 0 ||
@@ -104,8 +91,9 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
       >
         <div class="form">
           <NumberField
-            v-model="lossPercent"
+            :model-value="tuning.entered.loss * 100"
             v-bind="settingNumberField('loss')"
+            @update:model-value="tuning.change({ loss: $event / 100 })"
             @enter="pingLoss.state('live', $event)"
           />
           <TraitFields
@@ -114,12 +102,13 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
             @change="tuning.change($event)"
           />
           <NumberField
-            v-model="load"
+            :model-value="tuning.entered.clientLoadPerSecond"
             v-bind="numberLimits('load')"
             label="Load"
             note="affects downtime"
             :disabled="fixed('clientLoadPerSecond') !== null"
             :tip="fixed('clientLoadPerSecond') ?? loadTip"
+            @update:model-value="tuning.change(openLoad($event))"
           >
             <LoadDetails :disabled="fixed('clientLoadPerSecond') !== null" />
           </NumberField>
@@ -127,10 +116,11 @@ onBeforeUnmount(() => (view.moreSettingsOpen = false));
           <StallFields :machines="tuning.entered" live @change="tuning.change" />
           <UiTip :text="fixed('durability') ?? DURABILITY" side="left"><span>Durability</span></UiTip>
           <SegmentedField
-            v-model="durability"
+            :model-value="tuning.entered.durability"
             label="Durability"
             :options="DURABILITIES"
             :disabled="fixed('durability') !== null"
+            @update:model-value="tuning.edit({ durability: $event })"
           />
           <p class="full-row small soft">
             Durability decides whether the nodes flush to this machine’s disk. A write takes that long or the

@@ -83,22 +83,15 @@ function letGo(): void {
 }
 onBeforeUnmount(letGo);
 
-const min = computed({
-  get: () => minMs.value,
-  set: (value) => {
-    const range = enterMinimum({ minMs: minMs.value, maxMs: maxMs.value }, value);
-    void tuning.change({ electionTimeoutMinMs: range.minMs, electionTimeoutMaxMs: range.maxMs });
-  },
-});
-const max = computed({
-  get: () => maxMs.value,
-  set: (value) => void tuning.change({ electionTimeoutMaxMs: value }),
-});
+function setMinimum(ms: number): void {
+  const range = enterMinimum({ minMs: minMs.value, maxMs: maxMs.value }, ms);
+  void tuning.change({ electionTimeoutMinMs: range.minMs, electionTimeoutMaxMs: range.maxMs });
+}
 </script>
 
 <template>
   <NumberField
-    v-model="min"
+    :model-value="minMs"
     v-bind="numberLimits('electionTimeoutMin')"
     label="Minimum timeout"
     shown-label="Timeout"
@@ -108,9 +101,10 @@ const max = computed({
       fixedMin ??
       'The minimum election timeout. A follower waits a random time from this range for its leader, and then starts an election (§5.2). A lower minimum detects crashes sooner, but causes more spurious elections when the leader is merely slow.'
     "
+    @update:model-value="setMinimum"
   />
   <NumberField
-    v-model="max"
+    :model-value="maxMs"
     v-bind="numberLimits('electionTimeoutMax')"
     label="to"
     full-name="Maximum timeout"
@@ -121,6 +115,7 @@ const max = computed({
       fixedMax ??
       'The maximum election timeout. A wider range causes fewer split votes, but delays the first timeout.'
     "
+    @update:model-value="tuning.change({ electionTimeoutMaxMs: $event })"
   />
   <div class="range">
     <div>
