@@ -4,7 +4,6 @@ import { serverIds } from '../../../shared/basics/ids';
 import { withWrite } from '../../../shared/experiment/chargedWrites';
 import type { Environment } from '../../../shared/experiment/environment';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import { MAX_SEED } from '../../../shared/experiment/fields';
 import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { LinkedServers } from '../../../shared/delays/places';
 import { openLoad } from '../../../shared/cluster/load';
@@ -13,7 +12,7 @@ import DistributionField from '../../widgets/ui/DistributionField.vue';
 import LinkFields from '../../widgets/ui/LinkFields.vue';
 import LoadFields from '../../widgets/ui/LoadFields.vue';
 import NumberField from '../../widgets/ui/NumberField.vue';
-import { settingField, settingNumberField } from '../../widgets/ui/settingField';
+import { SEED_FIELD, settingField, settingNumberField } from '../../widgets/ui/settingField';
 import SitesField from '../../widgets/ui/SitesField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import TraitFields from '../../widgets/ui/TraitFields.vue';
@@ -122,12 +121,7 @@ function editLinks(change: Partial<LinkedServers>): void {
     <LoadFields :load="cluster" :without="hiddenLoad" @change="emit('cluster', $event)" />
     <NumberField
       :model-value="base.seed"
-      label="Seed"
-      unit=""
-      whole
-      :min="0"
-      :max="MAX_SEED"
-      :step="1"
+      v-bind="SEED_FIELD"
       tip="Each cell’s seed is derived from this. The same seed reproduces a simulation. On real nodes, an empty field gives each sweep a random seed."
       :optional="simulated ? undefined : 'random'"
       :empty="drawsSeed === true"

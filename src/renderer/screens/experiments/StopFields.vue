@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { MAX_TRIALS } from '../../../shared/experiment/fields';
 import type { PrecisionOf } from '../../../shared/experiment/precision';
 import HalfWidthField from '../../widgets/ui/HalfWidthField.vue';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import { TRIALS_FIELD } from '../../widgets/ui/settingField';
 import type { StopDraft } from '../../state/experiments/draft';
 
 const props = defineProps<{
@@ -38,10 +38,7 @@ const PRECISE = [
       <NumberField
         :model-value="stop.trials"
         label="Trials per cell"
-        unit=""
-        whole
-        :min="1"
-        :max="MAX_TRIALS"
+        v-bind="TRIALS_FIELD"
         :step="100"
         tip="Four times as many trials halve the confidence interval."
         @update:model-value="emit('change', { trials: $event })"
@@ -65,10 +62,7 @@ const PRECISE = [
       <NumberField
         :model-value="stop.minTrials"
         label="Min trials"
-        unit=""
-        whole
-        :min="1"
-        :max="MAX_TRIALS"
+        v-bind="TRIALS_FIELD"
         :step="50"
         tip="Every cell runs at least this many trials. Quantiles need them even if the rate is already precise."
         @update:model-value="emit('change', { minTrials: $event })"
@@ -76,10 +70,7 @@ const PRECISE = [
       <NumberField
         :model-value="stop.maxTrials"
         label="Max trials"
-        unit=""
-        whole
-        :min="1"
-        :max="MAX_TRIALS"
+        v-bind="TRIALS_FIELD"
         :step="1000"
         tip="A cell stops after this many trials, even if the target precision is not reached."
         @update:model-value="emit('change', { maxTrials: $event })"

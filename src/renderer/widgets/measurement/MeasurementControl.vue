@@ -2,7 +2,7 @@
 import { ChevronDown, Square } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed, ref } from 'vue';
-import { DEFAULT_TRIAL_CAP_MS, MAX_SEED, MAX_TRIALS } from '../../../shared/experiment/fields';
+import { DEFAULT_TRIAL_CAP_MS } from '../../../shared/experiment/fields';
 import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { MAX_TRIAL_MS } from '../../../shared/experiment/faultSchedule';
@@ -18,6 +18,7 @@ import HalfWidthField from '../ui/HalfWidthField.vue';
 import NumberField from '../ui/NumberField.vue';
 import SelectField from '../ui/SelectField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
+import { SEED_FIELD, TRIALS_FIELD } from '../ui/settingField';
 import UiTip from '../ui/UiTip.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import {
@@ -123,10 +124,7 @@ function start(): void {
                 v-if="precision === null"
                 v-model="measurement.options.trials"
                 label="Trials"
-                unit=""
-                whole
-                :min="1"
-                :max="MAX_TRIALS"
+                v-bind="TRIALS_FIELD"
                 :step="50"
                 tip="Number of trials. Each starts from a stable cluster. More trials narrow the confidence interval."
               />
@@ -140,10 +138,8 @@ function start(): void {
                 <NumberField
                   v-model="measurement.options.mostTrials"
                   label="Max trials"
-                  unit=""
-                  whole
+                  v-bind="TRIALS_FIELD"
                   :min="DEFAULT_MIN_TRIALS"
-                  :max="MAX_TRIALS"
                   :step="500"
                   tip="Stops after this many trials, even if the target precision is not reached."
                 />
@@ -179,12 +175,7 @@ function start(): void {
                 :model-value="measurement.options.seed ?? 0"
                 optional="random"
                 :empty="measurement.options.seed === null"
-                label="Seed"
-                unit=""
-                whole
-                :min="0"
-                :max="MAX_SEED"
-                :step="1"
+                v-bind="SEED_FIELD"
                 tip="The same seed gives the same crash times. Without one, each run gets a random seed, which is recorded."
                 @enter="measurement.options.seed = $event"
               />

@@ -1,3 +1,4 @@
+import { MAX_SEED, MAX_TRIALS } from '../../../shared/experiment/fields';
 import type { NumberField } from '../../../shared/settings/setting';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
 
@@ -15,3 +16,6 @@ export function numberLimits(id: SettingId): NumberField {
 export function settingNumberField(id: SettingId) {
   return { ...numberLimits(id), ...settingField(id) };
 }
+
+export const TRIALS_FIELD = { unit: '', whole: true, min: 1, max: MAX_TRIALS };
+export const SEED_FIELD = { label: 'Seed', unit: '', whole: true, min: 0, max: MAX_SEED, step: 1 };
