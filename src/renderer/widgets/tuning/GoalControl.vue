@@ -27,7 +27,7 @@ const hasOthers = computed(() => !same({ ...goals.value, p99DowntimeMs: null }, 
       side="top"
       :marked="hasOthers"
     >
-      <div class="others">
+      <div class="popover-fields">
         <GoalFields
           v-model="goals"
           :names="['splitVotes']"
@@ -72,13 +72,5 @@ const hasOthers = computed(() => !same({ ...goals.value, p99DowntimeMs: null }, 
 .goal :deep(.button) {
   width: 20px;
   height: 24px;
-}
-
-.others {
-  display: grid;
-  grid-template-columns: auto 110px;
-  align-items: center;
-  gap: 8px 12px;
-  padding: 10px 12px;
 }
 </style>

@@ -29,18 +29,8 @@ const details = computed(() => {
     :disabled="disabled"
     :marked="details !== null"
   >
-    <div class="details">
+    <div class="popover-fields">
       <LoadFields :load="tuning.entered" :without="notTaken" :disabled="disabled" @change="tuning.change" />
     </div>
   </PopoverButton>
 </template>
-
-<style scoped>
-.details {
-  display: grid;
-  grid-template-columns: auto 110px;
-  align-items: center;
-  gap: 8px 12px;
-  padding: 10px 12px;
-}
-</style>
