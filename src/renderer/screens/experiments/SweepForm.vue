@@ -83,7 +83,7 @@ function rename(event: Event): void {
     <header class="flex-row">
       <h2>Custom sweep</h2>
       <label :for="nameId" class="unseen">Name</label>
-      <span class="field name">
+      <span class="field space">
         <input
           :id="nameId"
           type="text"
@@ -247,10 +247,6 @@ header {
 
 h2 {
   white-space: nowrap;
-}
-
-.name {
-  flex: 1;
 }
 
 .fields {

@@ -71,7 +71,7 @@ const shown = computed(() => hovered.value ?? selected.value);
 </script>
 
 <template>
-  <div class="whole pane-column">
+  <div class="pane-column space">
     <ResultHeader :view="view" :chart="failures === null ? chart : null" />
     <SweepMachines v-if="isShared" :view="view" />
     <div class="result panes">
@@ -136,10 +136,6 @@ const shown = computed(() => hovered.value ?? selected.value);
 </template>
 
 <style scoped>
-.whole {
-  flex: 1;
-}
-
 .result {
   grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(250px, 25vw, 340px);
 }

@@ -66,7 +66,7 @@ function connect(): void {
     <template v-if="where === 'machines'">
       <div class="flex-row">
         <label :for="id" class="unseen">Queue address</label>
-        <span class="field" :class="{ wrong: machines.problem !== '' }">
+        <span class="field space" :class="{ wrong: machines.problem !== '' }">
           <input
             :id="id"
             v-model="address"
@@ -105,10 +105,6 @@ function connect(): void {
 <style scoped>
 h3 {
   font-size: var(--size-body);
-}
-
-.field {
-  flex: 1;
 }
 
 code {

@@ -59,7 +59,7 @@ const instead = computed(() => {
 <template>
   <section class="card none" aria-label="The cluster">
     <template v-if="waiting">
-      <LoaderCircle class="turning" :size="26" :stroke-width="1.6" aria-hidden="true" />
+      <LoaderCircle class="turning faint" :size="26" :stroke-width="1.6" aria-hidden="true" />
       <p class="soft" role="status">{{ words }}</p>
     </template>
     <template v-else-if="instead">
@@ -93,9 +93,5 @@ h2 {
 
 .button {
   margin-top: 6px;
-}
-
-.turning {
-  color: var(--text-faint);
 }
 </style>

@@ -87,7 +87,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
         </header>
         <dl>
           <template v-for="[name, value] in rows" :key="name">
-            <dt>{{ name }}</dt>
+            <dt class="faint">{{ name }}</dt>
             <dd class="selectable">{{ value }}</dd>
           </template>
         </dl>
@@ -148,10 +148,6 @@ dl {
   grid-template-columns: auto 1fr;
   gap: 1px 8px;
   font-size: var(--size-small);
-}
-
-dt {
-  color: var(--text-faint);
 }
 
 dd {

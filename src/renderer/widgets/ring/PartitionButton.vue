@@ -33,7 +33,7 @@ const cuts = computed(() => (lab.running === null ? [] : siteCuts(lab.running)))
     >
       <span class="grow name">
         Cut off {{ cut.site.name }}
-        <span class="menu-about" :class="{ fatal: !cut.leavesMajority }">{{
+        <span class="menu-about" :class="{ 'warning-text': !cut.leavesMajority }">{{
           actions.partition.blocked() ?? cut.about
         }}</span>
       </span>
@@ -47,9 +47,5 @@ const cuts = computed(() => (lab.running === null ? [] : siteCuts(lab.running)))
 <style scoped>
 .name {
   overflow-wrap: anywhere;
-}
-
-.fatal {
-  color: var(--warn);
 }
 </style>

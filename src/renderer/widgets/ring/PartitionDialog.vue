@@ -120,16 +120,16 @@ function apply(): void {
             >
               {{ nodeLetter(node) }}
             </button>
-            <span v-if="column.members.length === 0" class="faint">no nodes</span>
+            <span v-if="column.members.length === 0" class="faint small">no nodes</span>
           </div>
-          <p class="faint">{{ column.prospects }}</p>
+          <p class="faint small">{{ column.prospects }}</p>
         </section>
       </div>
       <footer>
-        <span class="soft words">{{
+        <span class="soft space">{{
           whole ? 'All nodes are on one side.' : capitalised(partitionInWords(groupsFrom(sides)))
         }}</span>
-        <span v-if="leaderless" class="warning" role="status">No side has a majority.</span>
+        <span v-if="leaderless" class="warning-text" role="status">No side has a majority.</span>
         <button type="button" class="button" @click="view.partitionOpen = false">Cancel</button>
         <button type="submit" class="button primary" :disabled="whole && !parted">
           {{ whole && parted ? 'Heal' : 'Partition' }}
@@ -145,10 +145,6 @@ function apply(): void {
   flex-wrap: wrap;
   gap: 5px;
   margin-top: 12px;
-}
-
-.warning {
-  color: var(--warn);
 }
 
 .board {
@@ -201,14 +197,5 @@ h3 {
 
 .chip:active {
   cursor: grabbing;
-}
-
-.faint {
-  color: var(--text-faint);
-  font-size: var(--size-small);
-}
-
-.words {
-  flex: 1;
 }
 </style>

@@ -70,7 +70,9 @@ function editLinks(links: Links): void {
 <template>
   <section class="card panel magnified" :class="{ enlarged }" aria-label="Cluster settings">
     <header>
-      <h2 class="truncate">{{ tuning.system === undefined ? 'Cluster' : SYSTEMS[tuning.system].name }}</h2>
+      <h2 class="space truncate">
+        {{ tuning.system === undefined ? 'Cluster' : SYSTEMS[tuning.system].name }}
+      </h2>
       <UiButton
         v-if="tuning.canUndo"
         :icon="Undo2"
@@ -147,10 +149,6 @@ function editLinks(links: Links): void {
 header {
   display: flex;
   align-items: center;
-}
-
-h2 {
-  flex: 1;
 }
 
 .panel :deep(header .button) {

@@ -24,7 +24,7 @@ const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
 
 <template>
   <TabsRoot v-model="view.designView" class="views">
-    <div class="strip">
+    <div class="strip spread-row">
       <TabsList class="segments" aria-label="Views of the design">
         <TabsTrigger
           v-for="id in DESIGN_VIEWS"
@@ -59,9 +59,6 @@ const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
   position: absolute;
   inset: 0 28px auto 0;
   z-index: 1;
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   gap: 4px;
   height: var(--strip);
 }

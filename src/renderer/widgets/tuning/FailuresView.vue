@@ -51,7 +51,7 @@ function apply({ options, isCurrent }: Design): void {
 </script>
 
 <template>
-  <div class="failures-view small">
+  <div class="failures-view flex-column small">
     <p v-if="failures.whyNone !== null" class="none soft selectable">{{ failures.whyNone }}</p>
     <template v-else>
       <div class="frame">
@@ -110,8 +110,6 @@ function apply({ options, isCurrent }: Design): void {
 
 <style scoped>
 .failures-view {
-  display: flex;
-  flex-direction: column;
   min-height: 0;
   container-type: size;
 }

@@ -167,7 +167,7 @@ function setMinimum(ms: number): void {
         <span>0</span>
         <template v-if="advised">
           <span
-            class="gap"
+            class="space"
             :style="{ maxWidth: `calc(${advised.place} - ${advised.label.length / 2}ch)` }"
           ></span>
           <span class="label" :style="{ color: advised.colour }">{{ advised.label }}</span>
@@ -267,10 +267,6 @@ function setMinimum(ms: number): void {
   z-index: 1;
   margin-left: -1px;
   border-left: 2px solid;
-}
-
-.gap {
-  flex: 1;
 }
 
 .label {

@@ -8,7 +8,7 @@ defineProps<{ title: string; about?: string }>();
 
 <template>
   <header class="wrap-row">
-    <DialogTitle as="h2">{{ title }}</DialogTitle>
+    <DialogTitle as="h2" class="space">{{ title }}</DialogTitle>
     <slot />
     <DialogClose class="button quiet icon-only" aria-label="Close">
       <X :size="16" aria-hidden="true" />
@@ -21,10 +21,6 @@ defineProps<{ title: string; about?: string }>();
 header {
   gap: 2px 8px;
   overflow-wrap: anywhere;
-}
-
-h2 {
-  flex: 1;
 }
 
 .about {

@@ -19,7 +19,7 @@ function picked(): void {
 </script>
 
 <template>
-  <div class="path">
+  <div class="path flex-row">
     <span class="field" :class="{ wrong }">
       <input
         v-model="path"
@@ -44,9 +44,6 @@ function picked(): void {
 
 <style scoped>
 .path {
-  display: flex;
-  align-items: center;
-  gap: 8px;
   min-width: 0;
 }
 

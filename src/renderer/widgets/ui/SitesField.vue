@@ -49,7 +49,7 @@ const tip = computed(() => {
       :disabled="ids.length < 2"
       @click="open = true"
     >
-      <span>{{ narrow && sites ? plural(sites.length, 'site') : names }}</span>
+      <span class="truncate">{{ narrow && sites ? plural(sites.length, 'site') : names }}</span>
       <ChevronDown :size="13" aria-hidden="true" />
     </button>
   </UiTip>
@@ -79,18 +79,11 @@ const tip = computed(() => {
   cursor: default;
 }
 
-span {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
 :disabled span {
   opacity: 0.55;
 }
 
 svg {
-  flex: none;
   color: var(--text-faint);
 }
 </style>
