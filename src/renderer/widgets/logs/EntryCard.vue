@@ -109,7 +109,7 @@ function leave(event: Event): void {
                 class="flex-row"
                 :style="{ '--node': colourToken(holder.node) }"
               >
-                <span class="letter">{{ nodeLetter(holder.node) }}</span>
+                <span class="letter node-letter">{{ nodeLetter(holder.node) }}</span>
                 <span :class="{ faint: holder.has !== 'onDisk' }">{{ holds(holder) }}</span>
                 <span v-if="holder.committed" class="committed flex-row">
                   <Check :size="12" :stroke-width="2.5" aria-hidden="true" />committed
@@ -161,14 +161,7 @@ li {
 }
 
 .letter {
-  display: grid;
-  flex: none;
-  place-items: center;
-  width: 20px;
-  height: 20px;
-  border: 1.5px solid var(--node);
-  border-radius: 50%;
-  font-weight: 680;
+  border-width: 1.5px;
 }
 
 .committed {

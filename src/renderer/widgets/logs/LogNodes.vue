@@ -22,7 +22,7 @@ defineProps<{ rows: readonly LogRow[] }>();
     <tbody>
       <tr v-for="row in rows" :key="row.id" :style="{ '--node': colourToken(row.id) }">
         <th scope="row" :title="row.about">
-          <span class="letter" :class="row.state">{{ nodeLetter(row.id) }}</span>
+          <span class="letter node-letter" :class="row.state">{{ nodeLetter(row.id) }}</span>
           <span class="word soft">{{ row.word }}</span>
         </th>
         <td class="log">
@@ -70,13 +70,7 @@ tbody th {
 
 .letter {
   display: inline-grid;
-  place-items: center;
-  width: 20px;
-  height: 20px;
   margin-right: 5px;
-  border: 1.75px solid var(--node);
-  border-radius: 50%;
-  font-weight: 680;
 }
 
 .low .letter {

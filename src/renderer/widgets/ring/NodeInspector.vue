@@ -79,7 +79,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
         :style="{ '--node': colourToken(node) }"
       >
         <header>
-          <span class="letter">{{ nodeLetter(node) }}</span>
+          <span class="letter node-letter">{{ nodeLetter(node) }}</span>
           <span class="state"
             >{{ stateName(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
           >
@@ -125,14 +125,8 @@ header {
 }
 
 .letter {
-  display: grid;
-  flex: none;
-  place-items: center;
   width: 22px;
   height: 22px;
-  border: 1.75px solid var(--node);
-  border-radius: 50%;
-  font-weight: 680;
   font-size: var(--size-small);
 }
 
