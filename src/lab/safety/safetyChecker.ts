@@ -4,14 +4,9 @@ import type { RaftEvent } from '../../shared/safety/raftEvent';
 import type { SafetyReport } from '../../shared/safety/safetyReport';
 import type { Violation } from '../../shared/safety/violation';
 import { ClientHistory } from './clientHistory';
-import { RaftChecker } from './raftChecker';
+import { RaftChecker, type RaftCheckerOptions } from './raftChecker';
 
-export interface SafetyOptions {
-  /** True if events come from files and verdicts are needed only after `end`; false for a running cluster. */
-  readonly isTrace?: boolean;
-  /** All voters of the cluster. If given, quorums are checked at `end`. */
-  readonly members?: readonly string[] | undefined;
-}
+export type SafetyOptions = Pick<RaftCheckerOptions, 'isTrace' | 'members'>;
 
 export class SafetyChecker {
   readonly #raft: RaftChecker;

@@ -1,4 +1,5 @@
 import { normalQuantile } from '../../shared/delays/delayTail';
+import type { Estimate } from '../../shared/results/runs/comparison';
 import { EXACT_UP_TO, oddsInterval } from './binomial';
 
 /** An event count and the length of the observation, in any unit of time. */
@@ -7,21 +8,14 @@ export interface Counted {
   readonly exposure: number;
 }
 
-/** A ratio of two rates with its confidence interval. A field is null if it is unknown or unbounded. */
-export interface Ratio {
-  readonly value: number | null;
-  readonly low: number | null;
-  readonly high: number | null;
-}
-
-const NOTHING: Ratio = { value: null, low: null, high: null };
+const NOTHING: Estimate = { value: null, low: null, high: null };
 
 /**
  * Returns the ratio of two Poisson rates, a ÷ b, with its conditional interval (Przyborowski and Wilenski 1940),
  * exact up to `EXACT_UP_TO`. Given the total, a's count is binomial, and the Clopper–Pearson bounds of its share bound
  * the ratio (equal tails, conservative). If b has no events, the ratio and its upper bound are null.
  */
-export function rateRatio(a: Counted, b: Counted, confidence = 0.95): Ratio {
+export function rateRatio(a: Counted, b: Counted, confidence = 0.95): Estimate {
   if (a.exposure <= 0 || b.exposure <= 0 || a.events + b.events === 0) return NOTHING;
   const tail = (1 - confidence) / 2;
   const scale = b.exposure / a.exposure;

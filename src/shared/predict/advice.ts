@@ -9,6 +9,7 @@ import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../dela
 import { stallsSchema, writeRateSchema } from '../cluster/machineSettings';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } from '../cluster/settings';
 import { traitsShape } from '../cluster/traits';
+import type { Estimate } from '../results/runs/comparison';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 import type { FailureCase } from './failureCase';
@@ -211,11 +212,7 @@ export type GoalVerdict = 'holds' | 'fails' | 'unclear';
 export interface Verification {
   readonly elections: number;
   readonly p50DowntimeMs: number | null;
-  readonly p99DowntimeMs: {
-    readonly value: number | null;
-    readonly low: number | null;
-    readonly high: number | null;
-  };
+  readonly p99DowntimeMs: Estimate;
   readonly splitVotes: Proportion;
   readonly verdicts: Readonly<Record<'p99DowntimeMs' | 'splitVotes', GoalVerdict>>;
 }

@@ -4,18 +4,13 @@ import { gridSize } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import { share } from '../../basics/share';
 
-export interface SweepView {
-  readonly sweepId: string;
-  readonly sweep: Sweep;
-  readonly state: SweepProgress['state'];
+export interface SweepView extends Omit<
+  SweepProgress,
+  'cells' | 'trialsTotal' | 'elapsedMs' | 'machines' | 'changed'
+> {
   /** Cells by number; null for a cell of which no result has been received yet. */
   readonly cells: readonly (SweepCell | null)[];
-  readonly cellsDone: number;
-  readonly trialsDone: number;
   readonly trialsTotal: number | null;
-  readonly trialsPerSecond: number | null;
-  readonly remainingMs: number | null;
-  readonly problem: string | null;
   /** Machines that work or have worked on the sweep, or null if it is not distributed. */
   readonly machines: readonly SweepMachine[] | null;
 }

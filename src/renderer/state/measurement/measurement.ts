@@ -1,8 +1,6 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasurementFrame, MeasurementProgress } from '../../../shared/contract/measurement';
 import type { RunData } from '../../../shared/results/runs/run';
-import type { Experiment } from '../../../shared/experiment/experiment';
-import type { RunSummary } from '../../../shared/results/runStatistics';
 import type { Proportion } from '../../../shared/basics/estimates';
 import type { TrialPoint, TrialRecord } from '../../../shared/results/trialRecord';
 import { splitVoteRateOf } from '../../../shared/results/unknownOutcomes';
@@ -10,21 +8,12 @@ import { NO_SPREAD, spreadOf, type DowntimeSpread } from '../../../shared/result
 import { share } from '../../basics/share';
 
 /** Chart data of one measurement, whether running, finished or loaded from disk. */
-export interface Measurement extends Pick<MeasurementProgress, 'endsBy' | 'share' | 'timeLimitMs'> {
-  readonly runId: string;
-  readonly state: MeasurementProgress['state'];
-  readonly experiment: Experiment;
-  readonly done: number;
-  readonly total: number;
-  readonly elapsedMs: number;
-  readonly remainingMs: number | null;
-  readonly summary: RunSummary;
+export interface Measurement extends Omit<MeasurementProgress, 'newTrials'> {
   readonly spread: DowntimeSpread;
   /** All trials or, for a long run loaded from disk, a sample that includes the slowest. */
   readonly trials: readonly TrialPoint[];
   /** Cumulative split-vote rate at increasing trial counts, for plotting its convergence. */
   readonly rates: readonly Proportion[];
-  readonly problem: string | null;
 }
 
 /** A measurement whose full trial records this window received in frames. */
