@@ -15,37 +15,31 @@ export function untilFound<T>(
   signal: AbortSignal,
 ): Promise<T | null> {
   return new Promise((resolve, reject) => {
-    const end = (settlePromise: () => void): void => {
+    const end = (): void => {
       unsubscribe();
       clearTimeout(timeout);
       signal.removeEventListener('abort', aborted);
-      settlePromise();
     };
     const attempt = (): void => {
       try {
         const found = find();
-        if (found !== null) {
-          end(() => {
-            resolve(found);
-          });
-        }
+        if (found === null) return;
+        end();
+        resolve(found);
       } catch (error) {
-        end(() => {
-          reject(toError(error));
-        });
+        end();
+        reject(toError(error));
       }
     };
     const aborted = (): void => {
-      end(() => {
-        reject(toError(signal.reason));
-      });
+      end();
+      reject(toError(signal.reason));
     };
     const unsubscribe = cluster.events.onChange(attempt);
     const timeout = setTimeout(
       () => {
-        end(() => {
-          resolve(null);
-        });
+        end();
+        resolve(null);
       },
       Math.max(0, cluster.clock.realMs(untilMs - cluster.clock.nowMs())),
     );

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker, WaitingError, type Job } from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -73,24 +74,13 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
   const worker = new SweepWorker(await editionHere(options.version), options);
   say(`Waiting for sweeps at ${queueInWords(address)}, as ${name}.`);
   sayWhenAway(redis, signal, say);
-  await aborted(signal);
+  if (!signal.aborted) await once(signal, 'abort');
   await disconnectIfSilent(redis);
   try {
     await worker.close(redis.status === 'ready');
   } finally {
     redis.disconnect();
   }
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else {
-      signal.addEventListener('abort', () => {
-        resolve();
-      });
-    }
-  });
 }
 
 /** Retries a write for as long as Redis is out of memory, so that a full queue does not fail the job. */
