@@ -19,11 +19,11 @@ const latest = computed(() => lab.events.at(-1));
 </script>
 
 <template>
-  <footer class="status">
+  <footer class="status flex-row">
     <UiTip text="Shows all events." side="top">
       <button
         type="button"
-        class="events"
+        class="events flex-row"
         :aria-expanded="view.eventsOpen"
         @click="view.eventsOpen = !view.eventsOpen"
       >
@@ -46,8 +46,6 @@ const latest = computed(() => lab.events.at(-1));
 .status {
   grid-area: status;
   contain: inline-size layout paint;
-  display: flex;
-  align-items: center;
   gap: 16px;
   min-width: 0;
   padding: 0 6px;
@@ -59,10 +57,7 @@ const latest = computed(() => lab.events.at(-1));
 }
 
 .events {
-  display: flex;
   flex: 1;
-  align-items: center;
-  gap: 8px;
   min-width: 0;
   min-height: 22px;
   padding: 0 8px;

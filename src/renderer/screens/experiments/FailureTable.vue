@@ -62,7 +62,6 @@ function open(cell: number): void {
 table {
   width: 100%;
   table-layout: fixed;
-  border-collapse: collapse;
 }
 
 th {

@@ -48,10 +48,10 @@ function repairDisks(): void {
 
 <template>
   <div
-    class="box small"
+    class="box small flex-row"
     :class="{ faulty: tuning.faults !== null || trouble !== null, paused: lab.viewPaused }"
   >
-    <div class="faults" role="group" aria-label="Faults of the live cluster">
+    <div class="faults flex-row" role="group" aria-label="Faults of the live cluster">
       <template v-if="trouble !== null">
         <p class="space" role="status" tabindex="0"><strong>{{ trouble }}</strong></p>
         <UiButton v-if="tuning.strain === 'halted'" small @click="lab.attempt((api) => api.retune({}))"
@@ -88,9 +88,7 @@ function repairDisks(): void {
 
 <style scoped>
 .box {
-  display: flex;
   flex: none;
-  align-items: center;
   gap: 6px;
   height: 36px;
   margin: 2px 7px 0;
@@ -101,9 +99,7 @@ function repairDisks(): void {
 }
 
 .faults {
-  display: flex;
   flex: 1;
-  align-items: center;
   gap: 6px;
   min-width: 0;
   height: 100%;

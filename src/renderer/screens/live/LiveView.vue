@@ -74,7 +74,7 @@ const style = computed(() =>
 <template>
   <div
     ref="root"
-    class="live"
+    class="live panes"
     :class="{
       'with-logs': view.lowerRow === 'logs',
       short: isShort,
@@ -84,7 +84,7 @@ const style = computed(() =>
     :style="[style, { '--added': `${addedToResultPx}px` }]"
   >
     <ScenarioNotice v-if="panels.scenario !== null" :name="panels.scenario" />
-    <div v-else class="side">
+    <div v-else class="side flex-column">
       <ControlPanel class="settings" />
       <AnswerCard v-if="panels.elects" class="result" />
       <KindCard v-else-if="subject.run !== null" class="result" :run="subject.run" />
@@ -137,11 +137,8 @@ const style = computed(() =>
 
   contain: size;
   position: relative;
-  display: grid;
-  flex: 1;
   grid-template: minmax(0, 1fr) var(--gap) var(--lower) / var(--side) minmax(0, 1fr) var(--ring);
   gap: 0 var(--gap);
-  min-height: 0;
   padding: var(--gap);
 }
 
@@ -158,8 +155,6 @@ const style = computed(() =>
 }
 
 .side {
-  display: flex;
-  flex-direction: column;
   grid-area: 1 / 1 / -1;
   min-height: 0;
 }

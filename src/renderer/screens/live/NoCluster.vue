@@ -57,7 +57,7 @@ const instead = computed(() => {
 </script>
 
 <template>
-  <section class="card none" aria-label="The cluster">
+  <section class="card none empty-state" aria-label="The cluster">
     <template v-if="waiting">
       <LoaderCircle class="turning faint" :size="26" :stroke-width="1.6" aria-hidden="true" />
       <p class="soft" role="status">{{ words }}</p>
@@ -79,8 +79,6 @@ const instead = computed(() => {
 
 <style scoped>
 .none {
-  display: grid;
-  place-content: center;
   justify-items: center;
   gap: 8px;
   padding: 20px;

@@ -9,7 +9,7 @@ const view = useViewStore();
 </script>
 
 <template>
-  <section class="card notice" aria-label="Scenario">
+  <section class="card notice empty-state" aria-label="Scenario">
     <h2>“{{ name }}” is using the cluster</h2>
     <p class="soft">Leave it to change the settings or to measure. Your progress is saved.</p>
     <div class="buttons">
@@ -21,8 +21,6 @@ const view = useViewStore();
 
 <style scoped>
 .notice {
-  display: grid;
-  place-content: center;
   gap: 8px;
   padding: 20px;
   text-align: center;

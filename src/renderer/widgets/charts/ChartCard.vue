@@ -45,8 +45,8 @@ watch(asTable, (isShown, _, onCleanup) => {
 </script>
 
 <template>
-  <section class="chart" :class="{ card: !nested, enlarged }" :aria-label="heading">
-    <header>
+  <section class="chart flex-column" :class="{ card: !nested, enlarged }" :aria-label="heading">
+    <header class="flex-row">
       <h2><slot name="title">{{ heading }}</slot></h2>
       <div class="reading">
         <slot name="reading"><span class="about" :title="shown?.about">{{ shown?.about }}</span></slot>
@@ -94,8 +94,6 @@ watch(asTable, (isShown, _, onCleanup) => {
 
 <style scoped>
 .chart {
-  display: flex;
-  flex-direction: column;
   min-height: 0;
   overflow: hidden;
   container: chart / inline-size;
@@ -106,8 +104,6 @@ watch(asTable, (isShown, _, onCleanup) => {
 }
 
 header {
-  display: flex;
-  align-items: center;
   gap: 2px;
   min-height: 28px;
 }

@@ -14,7 +14,7 @@ const entries = computed(() => keyOf(props.plot));
 
 <template>
   <ul v-if="entries.length > 0">
-    <li v-for="{ name, swatch } in entries" :key="name">
+    <li v-for="{ name, swatch } in entries" :key="name" class="flex-row">
       <SvgView :drawing="{ ...SWATCH, body: swatch }" aria-hidden="true" />
       <span class="truncate" :title="name in TERMS ? undefined : name"><ExplainedText :text="name" /></span>
       <slot :entry="name" />
@@ -33,8 +33,6 @@ ul {
 }
 
 li {
-  display: flex;
-  align-items: center;
   gap: 4px;
   min-width: 0;
   max-width: 100%;

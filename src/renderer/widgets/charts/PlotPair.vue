@@ -46,7 +46,7 @@ const pointed = computed(() => {
 
 <template>
   <div ref="root" class="plots">
-    <div v-for="(panel, at) in [plot, plot.beneath]" :key="at" class="one">
+    <div v-for="(panel, at) in [plot, plot.beneath]" :key="at" class="one flex-column">
       <span class="small soft truncate" :title="shownRemarks[at]"
         >{{ panel.y.label }} <span v-if="shownRemarks[at]" class="faint">· {{ shownRemarks[at] }}</span></span
       >
@@ -77,8 +77,6 @@ const pointed = computed(() => {
 }
 
 .one {
-  display: flex;
-  flex-direction: column;
   min-width: 0;
 }
 

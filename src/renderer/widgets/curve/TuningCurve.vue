@@ -114,7 +114,7 @@ const progress = computed(() => {
       </PlotPair>
     </div>
     <template #footer>
-      <footer v-if="progress !== null">
+      <footer v-if="progress !== null" class="flex-row">
         <ProgressLine class="space" label="Sweep" v-bind="progress" />
         <ActionButton :action="actions.stopSweep" label="Stop" small />
       </footer>
@@ -133,8 +133,6 @@ const progress = computed(() => {
 }
 
 footer {
-  display: flex;
-  align-items: center;
   gap: 6px;
   padding: 2px 4px 3px 0;
 }

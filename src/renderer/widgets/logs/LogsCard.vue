@@ -19,7 +19,7 @@ useLogWatch();
 </script>
 
 <template>
-  <section class="card logs" :class="{ enlarged }" aria-label="Logs">
+  <section class="card logs flex-column" :class="{ enlarged }" aria-label="Logs">
     <EnlargeButton v-model="enlarged" class="corner-button" panel="Logs" />
     <ClientBar v-if="!hideClient" />
     <p v-if="lab.cluster?.system" class="none soft">
@@ -36,8 +36,6 @@ useLogWatch();
 <style scoped>
 .logs {
   container: logs / inline-size;
-  display: flex;
-  flex-direction: column;
   padding: 5px 36px 3px 12px;
 }
 

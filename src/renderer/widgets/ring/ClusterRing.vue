@@ -90,8 +90,8 @@ function click(node: NodeId): void {
 </script>
 
 <template>
-  <section class="card ring" :class="{ enlarged, magnified: !crowded }" aria-label="The cluster">
-    <header>
+  <section class="card ring flex-column" :class="{ enlarged, magnified: !crowded }" aria-label="The cluster">
+    <header class="flex-row">
       <PartitionButton />
       <PauseButton class="pushed" />
       <SpeedMenu />
@@ -209,15 +209,11 @@ function click(node: NodeId): void {
 
 <style scoped>
 .ring {
-  display: flex;
-  flex-direction: column;
   padding-bottom: 7px;
   overflow: hidden;
 }
 
 header {
-  display: flex;
-  align-items: center;
   gap: 4px;
   padding: 8px 6px 0 10px;
   container: buttons / inline-size;

@@ -78,7 +78,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
         :aria-label="`Node ${nodeLetter(node)}`"
         :style="{ '--node': colourToken(node) }"
       >
-        <header>
+        <header class="flex-row">
           <span class="letter node-letter">{{ nodeLetter(node) }}</span>
           <span class="state"
             >{{ stateName(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
@@ -117,8 +117,6 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
 }
 
 header {
-  display: flex;
-  align-items: center;
   gap: 6px;
   min-height: 30px;
   margin: 0 -6px 4px 0;

@@ -95,7 +95,7 @@ function apply(): void {
         <section
           v-for="column in columns"
           :key="column.side"
-          class="side"
+          class="side flex-column"
           :class="{ over: over === column.side }"
           :aria-label="`Side ${column.side + 1}`"
           @dragover.prevent="over = column.side"
@@ -155,8 +155,6 @@ function apply(): void {
 }
 
 .side {
-  display: flex;
-  flex-direction: column;
   gap: 8px;
   min-height: 150px;
   padding: 9px 11px;

@@ -39,7 +39,7 @@ function step(event: KeyboardEvent): void {
       }}</span>
       <span v-if="missing !== null" class="faint">{{ missing }}</span>
     </p>
-    <div v-if="moment.walk !== null" class="row">
+    <div v-if="moment.walk !== null" class="row flex-row">
       <ActionButton :action="actions.stepBack" label="Back" small bare />
       <ActionButton :action="actions.stepForward" label="Next" small bare />
       <input
@@ -64,8 +64,6 @@ function step(event: KeyboardEvent): void {
 }
 
 .row {
-  display: flex;
-  align-items: center;
   gap: 6px;
 }
 

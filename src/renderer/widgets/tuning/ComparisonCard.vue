@@ -96,7 +96,12 @@ function ignoreSecondClick(event: MouseEvent): void {
 </script>
 
 <template>
-  <section ref="card" class="card comparison magnified" :class="{ enlarged }" aria-label="Comparison">
+  <section
+    ref="card"
+    class="card comparison magnified flex-column"
+    :class="{ enlarged }"
+    aria-label="Comparison"
+  >
     <header>
       <EnlargeButton v-model="enlarged" class="enlarge" panel="the comparison" />
       <div class="main" @click.capture="ignoreSecondClick">
@@ -159,8 +164,6 @@ function ignoreSecondClick(event: MouseEvent): void {
 
 <style scoped>
 .comparison {
-  display: flex;
-  flex-direction: column;
   padding: 10px 8px 4px 12px;
   overflow: hidden auto;
 }

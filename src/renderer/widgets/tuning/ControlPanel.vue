@@ -68,7 +68,7 @@ function editLinks(links: Links): void {
 </script>
 
 <template>
-  <section class="card panel magnified" :class="{ enlarged }" aria-label="Cluster settings">
+  <section class="card panel magnified flex-column" :class="{ enlarged }" aria-label="Cluster settings">
     <header>
       <h2 class="space truncate">
         {{ tuning.system === undefined ? 'Cluster' : SYSTEMS[tuning.system].name }}
@@ -134,8 +134,6 @@ function editLinks(links: Links): void {
 .panel {
   --field: 24px;
 
-  display: flex;
-  flex-direction: column;
   gap: 3px;
   padding: 5px 12px 2px;
   overflow: hidden auto;

@@ -44,7 +44,7 @@ const restartLabel = computed(() => {
 </script>
 
 <template>
-  <div v-if="tuning.needsRestart" class="foot restart">
+  <div v-if="tuning.needsRestart" class="foot restart flex-row">
     <button type="button" class="button small-button apply" @click="tuning.restart()">
       {{ restartLabel }}
     </button>
@@ -67,9 +67,7 @@ const restartLabel = computed(() => {
 }
 
 .restart {
-  display: flex;
   flex: none;
-  align-items: center;
   gap: 6px;
 }
 

@@ -41,7 +41,7 @@ const offer = computed(() => {
 
 <template>
   <template v-if="measurement.goals.splitVotes !== null">
-    <strong class="verdict" :class="[verdict, source]" role="status">
+    <strong class="verdict flex-row" :class="[verdict, source]" role="status">
       <component :is="VERDICTS[verdict].icon" :size="15" aria-hidden="true" />Goal
       {{ percentTick(measurement.goals.splitVotes) }}{{ tuning.faults === null ? '' : ' without faults' }}:
       {{ VERDICTS[verdict][source] }}
@@ -59,8 +59,6 @@ const offer = computed(() => {
 
 <style scoped>
 .verdict {
-  display: flex;
-  align-items: center;
   gap: 5px;
   color: var(--text-soft);
   font-weight: 620;

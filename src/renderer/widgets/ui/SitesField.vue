@@ -69,10 +69,7 @@ const tip = computed(() => {
   gap: 4px;
   min-width: 0;
   padding: 0 6px 0 8px;
-  color: inherit;
-  font: inherit;
   font-weight: 520;
-  cursor: pointer;
 }
 
 .field:disabled {
