@@ -23,7 +23,7 @@ const props = defineProps<{
   nested?: boolean;
   empty?: string;
   /** Position of the no-data message, chosen so that it does not cover the plotted lines. */
-  emptyAt?: 'top' | 'middle' | 'bottom' | 'corner';
+  emptyAt?: 'top' | 'middle' | 'bottom';
 }>();
 
 const REFRESH_MS = 1000;
@@ -204,13 +204,6 @@ h2 {
 
 .empty.bottom {
   top: 66%;
-}
-
-.empty.corner {
-  inset: auto 44px 38px auto;
-  max-width: 56%;
-  text-align: right;
-  transform: none;
 }
 
 .table {
