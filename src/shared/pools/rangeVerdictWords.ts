@@ -205,8 +205,10 @@ function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Pick<Context, '
       return range.p99.value < Infinity
         ? `${name} has a longer p99 downtime${than}: ${duration(range.p99.value)} against ${duration(rival.p99.value)}.`
         : `${name} has a longer p99 downtime${than}.`;
-    case 'goal':
-      return `${name} ${missInWords(range, 'it')}.`;
+    case 'goal': {
+      const missed = range.missed?.filter((goal) => !rival.missed?.includes(goal));
+      return `${name} ${missInWords({ ...range, missed }, 'it')}.`;
+    }
     case 'pause':
       return `${name} survives only a briefer pause of the leader${than}.`;
     case 'fragile':

@@ -357,6 +357,13 @@ describe('with a downtime goal of 1000 ms', () => {
     );
     expect(whyOf([slow, at(700, 900, 900)])).toContain('But it is fragile');
   });
+
+  it('a loser is not blamed for a goal that the best range misses too', () => {
+    const goals = { ...USUAL_GOALS, p99DowntimeMs: 1000, heartbeatsPerSecond: 10 };
+    const verdict = bestMeasured([slow, lowered].map((one) => judgedByGoals(one, wilson(0, 1), 5, goals)));
+    const { why } = verdictInWords(verdict, { chosen: chosenRange(verdict), currentId: slow.id });
+    expect(why).toContain('1000–2000 ms misses it, with a p99 of 1890 ms.');
+  });
 });
 
 it('a range that sends more heartbeats than the goal allows misses it', () => {
