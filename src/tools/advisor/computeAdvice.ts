@@ -90,7 +90,6 @@ export function rangeAnswer(
         survivesPauseMs: recommended.outlook.survivesPauseMs,
         currentPauseMs: current.outlook.survivesPauseMs,
         stall: cluster.stalls.duration,
-        field: 'Mean stall duration',
       }),
     ].filter((warning) => warning !== null),
     remarks: [slowDiskWarning(request), ...linkWarnings(request)].filter((warning) => warning !== null),

@@ -1,5 +1,6 @@
 // @module-tag slow
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { setAudience } from '../../../src/shared/basics/audience';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { meets, type AdviceEnvironment, type AdviceGoal } from '../../../src/shared/predict/advice';
@@ -90,4 +91,27 @@ describe('goals that no setting meets', () => {
     expect(recommended.feasible).toBe(false);
     expect(why.at(-1)).toMatch(/^It is enough to allow .*up to 40 heartbeats per second in total\.$/);
   });
+});
+
+it('the warning on an episode of slow pings names a field that the window has', () => {
+  useSmallSamples();
+  setAudience('window');
+  onTestFinished(() => {
+    setAudience('terminal');
+  });
+  const episode = {
+    pings: 3,
+    lost: 0,
+    slowestMs: 5000,
+    intervalMs: 1000,
+    isIntervalAssumed: true,
+    pauseMs: 5000,
+  };
+  const { warnings } = computeAdvice({
+    goal: GOAL,
+    environment: ZONES,
+    evidence: { sources: {}, episode },
+    seed: 1,
+  });
+  expect(warnings.join(' ')).toContain('5000 ms as Stall duration');
 });
