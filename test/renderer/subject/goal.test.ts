@@ -1,5 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
+import { useApplying } from '../../../src/renderer/state/tuning/useApplying';
 import { whatHelps } from '../../../src/lab/predict/choice/improvements';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
@@ -76,6 +78,20 @@ it('Undo takes back a goal as a step of its own, and a restart keeps it', async 
   ]);
   window.unmount();
   expect((await live({ storage, recommend: undefined })).field('Downtime goal').value).toBe('1500');
+});
+
+it.each([
+  ['settings are applied', () => useApplying().applyUndoably('Applied', { ...FIRST_SETTINGS, nodes: 7 })],
+  ['a change is undone', () => useTuningStore().undo()],
+])('a goal that is entered while %s stays', async (_, start) => {
+  const { field, pass } = await live({ recommend: undefined });
+  await type(field('Heartbeat'), '80');
+  await pass(200);
+  const started = start();
+  useTuningStore().setGoals({ ...USUAL_GOALS, p99DowntimeMs: 1500 });
+  await pass(1000);
+  await started;
+  expect(field('Downtime goal').value).toBe('1500');
 });
 
 it('a goal that no range meets is called so, with the nearest range and what would meet it', async () => {

@@ -51,7 +51,7 @@ export function useApplying() {
   async function apply(
     wanted: WantedCluster,
     faults?: OwnConditions,
-    { goals = measurement.goals, ...options }: Partial<MeasurementOptions> & { goals?: Goals } = {},
+    { goals, ...options }: Partial<MeasurementOptions> & { goals?: Goals } = {},
     message?: string,
   ): Promise<boolean> {
     const why = blocked();
@@ -72,12 +72,12 @@ export function useApplying() {
       return false;
     const overwritten = {
       options: optionsBefore(options),
-      ...(!same(goals, measurement.goals) && { goals: measurement.goals }),
+      ...(goals && !same(goals, measurement.goals) && { goals: measurement.goals }),
       ...(!canRetune && { faults: tuning.setup.own }),
     };
     if (!(await tuning.adopt(wanted, canRetune ? null : (faults ?? NO_FAULTS), overwritten))) return false;
     Object.assign(measurement.options, options);
-    measurement.goals = goals;
+    if (goals) measurement.goals = goals;
     if (message !== undefined) announce(message, overwritten);
     return true;
   }

@@ -87,7 +87,7 @@ export function useUndoSteps(edits: ReturnType<typeof useEdits>) {
     const step = last.value;
     if (blocked.value !== null) toasts.problem(blocked.value);
     if (blocked.value !== null || step === undefined) return;
-    const { faults, goals = measurement.goals, options } = step.overwritten;
+    const { faults, goals, options } = step.overwritten;
     const at = steps.value.indexOf(step);
     steps.value = steps.value.slice(0, at);
     const isUndone =
@@ -97,7 +97,7 @@ export function useUndoSteps(edits: ReturnType<typeof useEdits>) {
         : await edits.returnTo(step);
     if (isUndone) {
       Object.assign(measurement.options, options);
-      measurement.goals = goals;
+      if (goals) measurement.goals = goals;
     } else steps.value = steps.value.toSpliced(at, 0, step);
   }
 
