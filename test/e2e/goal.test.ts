@@ -1,3 +1,4 @@
+import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { COMPARE_PATIENCE_MS } from './earlierTrials';
 import type { LabWindow } from './labWindow';
@@ -37,8 +38,8 @@ it('the advised row and the strip of views are in view in a small window', async
   await page.setViewportSize({ width: 1024, height: 680 });
   await window.set('Downtime goal', 20);
   await window.verdict.getByText('No range meets your goal').waitFor();
-  const isWithin = async (inner, outer) => {
-    const [a, b] = [await inner.boundingBox(), await outer.boundingBox()];
+  const isWithin = async (inner: Locator, outer: Locator) => {
+    const [a, b] = [(await inner.boundingBox())!, (await outer.boundingBox())!];
     return a.y >= b.y && a.y + a.height <= b.y + b.height + 1 && a.x + a.width <= b.x + b.width;
   };
   const advised = window.field('Ranges').locator('tr', { hasText: /nearest|best/ });

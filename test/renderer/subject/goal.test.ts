@@ -132,7 +132,6 @@ it('the enlarged panel asks for the whole answer with the goal, and says which i
 
 it.each([
   [460, 'It meets your goal of 500 ms, with a p99 of 460 ms.'],
-  [505, 'It is predicted to meet your goal of 500 ms, but measured a p99 of 505 ms. More trials'],
   [600, 'It misses your goal of 500 ms, with a p99 of 600 ms.'],
 ])('a kept range whose measured p99 is %i ms is judged by that', async (p99Ms, expected) => {
   const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 500 };

@@ -177,3 +177,9 @@ it('a range with fewer split votes and a p99 that is predicted to lose is one en
     why: 'Take 150–300 ms for a shorter p99 (predicted: 472 ms against 509 ms), or 150–600 ms for fewer split votes.',
   });
 });
+
+it('with a downtime goal, measured ranges are judged only once their predictions have arrived', () => {
+  const evidence = { ...evidenceOf([usual, wider]), goals: { ...USUAL_GOALS, p99DowntimeMs: 500 } };
+  expect(judge({ ...evidence, isForecastPending: true })).toMatchObject({ verdict: null, judged: [] });
+  expect(judge(evidence).judged).toHaveLength(2);
+});

@@ -10,7 +10,7 @@ import {
   judgeRanges,
   measuredFigures,
 } from '../../../src/shared/predict/measuredRanges';
-import { judgedByGoals } from '../../../src/shared/predict/measuredGoals';
+import { judgedByGoals, meetsGoals } from '../../../src/shared/predict/measuredGoals';
 import type { Stability } from '../../../src/shared/predict/stability';
 import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 
@@ -355,6 +355,11 @@ describe('with a downtime goal of 1000 ms', () => {
     expect(whyOf([slow, at(600, 1200, 1150, busy(1150, 1170))])).toMatch(
       /^It misses your goal of 1000 ms, with a p99 of 1150 ms\./,
     );
+    const open = at(500, 1000, 1020, busy(945, 966));
+    expect(whyOf([slow, open])).toMatch(
+      /^It is predicted to meet your goal of 1000 ms, but measured a p99 of 1020 ms/,
+    );
+    expect([slow, open, lowered].map(meetsGoals)).toEqual([false, undefined, true]);
     expect(whyOf([slow, at(700, 900, 900)])).toContain('But it is fragile');
   });
 

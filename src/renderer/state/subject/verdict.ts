@@ -46,6 +46,7 @@ export interface Evidence {
   readonly stabilityOf: (settings: ClusterSettings) => Stability | undefined;
   /** Returns undefined while there is no prediction for a pool. */
   readonly forecastOf: (pool: Pool) => Forecast | undefined;
+  readonly isForecastPending?: boolean;
 }
 
 /** The main action. */
@@ -146,14 +147,15 @@ function verdictCovering(
   return named.some(({ settings }) => sameCurve(settings, current)) ? verdict : null;
 }
 
-/** Returns the pools with their figures, or none until the stability of all is known. */
+/** Returns the pools with their figures, or none until all are known that decide their stability and a downtime goal. */
 function judgedDesigns(pools: readonly Pool[], evidence: Evidence): JudgedDesign[] {
-  const { current, stabilityOf, forecastOf, goals } = evidence;
+  const { current, stabilityOf, forecastOf, isForecastPending = false, goals } = evidence;
   const known = pools.flatMap((pool) => {
     const settings = designBeside(pool, current);
     const stability = stabilityOf(settings);
-    if (stability === undefined) return [];
     const { usual, forGoal } = forecastOf(pool) ?? {};
+    const awaitsForecast = goals.p99DowntimeMs !== null && forGoal === undefined && isForecastPending;
+    if (stability === undefined || awaitsForecast) return [];
     return {
       ...judgedRange(pool, { ...stability, predictedP99Ms: usual?.p99DowntimeMs, forGoal }, goals),
       settings,

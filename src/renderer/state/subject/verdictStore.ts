@@ -42,6 +42,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     isOwn: subject.isOwn,
     stabilityOf: ranges.stabilityOf,
     forecastOf: forecasts.forecastOf,
+    isForecastPending: !forecasts.isComplete,
   }));
   const judgement = computed(() => judge(evidence.value));
   const offer = computed(() => offerOf(evidence.value, judgement.value));
@@ -66,6 +67,7 @@ export const useVerdictStore = defineStore('verdict', () => {
       }),
       isOwn: (pool) => own.includes(pool),
       stabilityOf,
+      isForecastPending: false,
       forecastOf: (pool) => predicted[shown.pools.indexOf(pool)],
     };
   }

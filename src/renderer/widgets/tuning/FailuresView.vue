@@ -186,11 +186,9 @@ button[aria-pressed='true'] {
 
   /* The tick alone stands for "unaffected". */
   td :deep(.good) {
-    font-size: 0;
-  }
-
-  td :deep(svg) {
-    font-size: var(--size-small);
+    display: block;
+    width: 1.4em;
+    overflow: hidden;
   }
 }
 </style>
