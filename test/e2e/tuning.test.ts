@@ -155,7 +155,9 @@ it('one key applies the recommended range and decides the target, and the export
   const answer = window.field('Split-vote rate');
   await window.button(/^Use 150–500 ms and measure/).waitFor();
   await window.page.keyboard.press('u');
-  await answer.getByText(/Goal 40%:\s*(Met|Missed)\s*$/).waitFor();
+  await expect
+    .poll(() => window.verdict.innerText())
+    .toMatch(/(meets|misses) your goal of 40% split votes \(measured\)/);
   const rows = await window.exportTrials();
   const splits = rows.filter((row) => row['split_vote'] === '1').length;
   expect(rows.length).toBeGreaterThanOrEqual(100);

@@ -50,7 +50,7 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
   expect(card()).toMatch(
     /Compare with 150–500 ms.*Recommended: 150–500 ms A fifth of the split votes and the same p99 downtime, for a median \d\d ms longer \(predicted\)\./,
   );
-  expect(card()).not.toMatch(/Met|Missed|decided|ithout faults/);
+  expect(card()).not.toMatch(/your goal|ithout faults/);
   await press('u');
   await pass(100);
   expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(300);
@@ -130,7 +130,9 @@ it('a target widens the range, can be cleared, and is measured until decided', a
   await click(button('Other goals'));
   await type(field('Split votes'), '1');
   await pass(500);
-  expect(card()).toMatch(/Missed in simulation.*Use 150–700 ms and measure/);
+  expect(card()).toMatch(
+    /Use 150–700 ms and measure.*150–300 ms misses your goal of 1% split votes \(predicted\)/,
+  );
   await type(field('Split votes'), '');
   await pass(500);
   expect(card()).toContain('Compare with 150–500 ms');
@@ -152,30 +154,31 @@ async function withTarget(target, settings, runs: ReturnType<typeof storedRun>[]
 }
 
 it.each([
-  [1, 1000, /0\.10% ?Measured.*Goal 1%: Met.*Real nodes confirm the prediction/],
-  [1, 100, /1\.0% ?Measured.*Not yet decided.*Measure until decided/],
-  [30, 1000, /3\.0% ?Measured.*Missed.*split more votes than the predicted/],
+  [
+    1,
+    1000,
+    /0\.10% ?Measured.*Real nodes confirm the prediction\. 150–700 ms meets your goal of 1% split votes \(measured\)/,
+  ],
+  [1, 100, /1\.0% ?Measured.*Measure until decided.*is not yet known to meet your goal/],
+  [30, 1000, /3\.0% ?Measured.*split more votes than the predicted.*150–700 ms misses your goal/],
 ])('a stored target judges %i split votes in %i trials', async (splits, trials, expected) => {
   await withTarget(0.01, { electionTimeoutMaxMs: 700 }, [storedRun(700, splits, trials)]);
   expect(card()).toMatch(expected);
 });
 
 it('earlier trials count towards a target', async () => {
-  const { button } = await withTarget(0.01, { electionTimeoutMaxMs: 500 }, [storedRun(500, 1, 100)]);
-  await click(button('Measure this range until decided'));
+  const { button } = await withTarget(0.01, { electionTimeoutMaxMs: 700 }, [storedRun(700, 1, 100)]);
+  await click(button('Measure until decided'));
   expect(lastCall('measure')).toMatchObject({ target: { splits: 1, trials: 100 } });
   expect(lastCall('retune')).toBeUndefined();
 });
 
 it('a target that adds seconds of downtime shows that cost, and is not the main action', async () => {
-  const { button, pass, lab } = await withTarget(0.01, { nodes: 3 });
+  const { button } = await withTarget(0.01, { nodes: 3 });
   expect(card()).toMatch(
     /Recommended: 150–450 ms.*below 1% split votes takes 150–8000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\./,
   );
   expect(button('Compare with 150–450 ms').className).toContain('primary');
-  await click(button('Use 150–8000 ms for that goal'));
-  await pass(100);
-  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(8000);
 });
 
 it('a recommendation that changes the heartbeat says why, and the key compares both', async () => {

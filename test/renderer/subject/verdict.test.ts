@@ -28,7 +28,7 @@ function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
     current: upTo(currentMs),
     kind: 'leader-crash',
     goals: USUAL_GOALS,
-    recommendation: { settings, outlook, forTarget: null, warnings: [], trade: '', reason: null },
+    recommendation: { settings, outlook, warnings: [], trade: '', reason: null },
     isPending: false,
     recommended: settings,
     recommendedP50Ms: outlook.p50DowntimeMs,

@@ -35,17 +35,14 @@ const { toggleLogs } = useActions();
 const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
 /** The least height of a window whose left column has the histogram, and what each of the user's choices adds, px. */
-const COLUMN_PX = { least: 700, details: 300, sites: 15, target: 44 };
+const COLUMN_PX = { least: 700, details: 300, sites: 15 };
 // Both sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
 const windowPx = useWindowHeight();
 const addedToResultPx = computed(
-  () =>
-    (tuning.settings.places ? COLUMN_PX.sites : 0) +
-    (measurement.goals.splitVotes === null ? 0 : COLUMN_PX.target) +
-    (panels.value.elects ? 0 : COLUMN_PX.details),
+  () => (tuning.settings.places ? COLUMN_PX.sites : 0) + (panels.value.elects ? 0 : COLUMN_PX.details),
 );
 const isShort = computed(() => windowPx.value < COLUMN_PX.least + addedToResultPx.value);
 const isRingEnlarged = ref(false);

@@ -6,7 +6,7 @@ import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { isP99Uncertain } from '../../../shared/predict/measuredRanges';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
-import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
+import { verdictOn } from '../../../shared/results/target';
 import { percent } from '../../basics/format';
 import { experimentOf, sameSetup } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -35,8 +35,6 @@ export interface Answer {
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
   readonly isP99Uncertain?: boolean;
-  /** The verdict on the target; null without a target. */
-  readonly verdict: TargetVerdict | null;
 }
 
 export const SETTINGS_CHANGED = 'Nothing was measured, because the settings have changed since the click.';
@@ -55,11 +53,6 @@ export const useAnswerStore = defineStore('answer', () => {
   const measured = computed(() => withTrials(subject.result));
 
   function answerOf(pool: Pool | null, predicted: Predicted): Answer | null {
-    const judged = (splitVotes: Proportion) => ({
-      splitVotes,
-      verdict:
-        measurement.goals.splitVotes === null ? null : verdictOn(splitVotes, measurement.goals.splitVotes),
-    });
     if (pool !== null) {
       const { splitVoteRate, downtimeMs } = pool.summary;
       const source = results.runningIds.includes(pool.id) ? 'measuring' : 'measured';
@@ -67,7 +60,7 @@ export const useAnswerStore = defineStore('answer', () => {
       return {
         source,
         rate,
-        ...judged(splitVoteRate),
+        splitVotes: splitVoteRate,
         p50Ms: downtimeMs.p50,
         p99Ms: downtimeMs.p99,
         isP99Uncertain: isP99Uncertain(pool.summary),
@@ -75,11 +68,11 @@ export const useAnswerStore = defineStore('answer', () => {
     }
     const { splitShare, splitVotes, p50Ms, p99Ms } = predicted;
     if (splitShare === null && splitVotes.n === 0) return null;
-    return { source: 'predicted', rate: predictedRate(predicted), ...judged(splitVotes), p50Ms, p99Ms };
+    return { source: 'predicted', rate: predictedRate(predicted), splitVotes, p50Ms, p99Ms };
   }
   /** Split-vote rate and downtime of the running cluster, with its faults; null if neither measured nor predicted. */
   const answer = computed(() => answerOf(measured.value, prediction.shown));
-  /** The same figures without faults, to which a target applies. */
+  /** The same figures without faults, to which the goals apply. */
   const healthy = computed(() => answerOf(withTrials(subject.healthy), prediction.healthy));
 
   /**

@@ -13,7 +13,6 @@ import {
   type Outlook,
   type RangeAdvice,
   type Recommendation,
-  type Timeouts,
 } from '../../../shared/predict/advice';
 import { leaderInWords, settingInWords } from '../../../shared/predict/adviceFigures';
 import { JITTER } from '../../../shared/predict/caveatWords';
@@ -34,8 +33,6 @@ export interface LiveRecommendation {
   /** Predicted downtime, split votes and spurious elections with `settings`. */
   readonly outlook: Outlook;
   readonly meetsGoals: boolean;
-  /** Settings that would meet the goal for split votes but cost too much downtime to be recommended; otherwise null. */
-  readonly forTarget: ClusterSettings | null;
   /** The width below which ranges are fragile. Infinity if all are that end below twice their minimum. */
   readonly fragileWidthMs: number;
   readonly warnings: readonly string[];
@@ -69,10 +66,8 @@ export async function builtInRecommendation(
   goals: Goals,
 ): Promise<LiveRecommendation> {
   const found = await lab.recommend({ settings, goals });
-  const { current, recommended, forSplitLimit, warnings, why, hardship, withoutTraits, fragileWidthMs } =
-    found;
+  const { current, recommended, warnings, why, hardship, withoutTraits, fragileWidthMs } = found;
   const { lead, proviso } = found.tradeParts;
-  const settingsAt = (timeouts: Timeouts) => withTimeouts(settings, timeouts);
   const changesTiming = !isSameMinAndHeartbeat(recommended, current);
   const isPlainKeep = lead === `Keep ${rangeInWords(current)}`;
   // A goal can call for a change that the first reason, on the minimum, does not explain.
@@ -82,10 +77,9 @@ export async function builtInRecommendation(
   const needsReason =
     (changesTiming && !isLoweredForGoal) || recommended.maxMs - recommended.minMs < fragileWidthMs;
   return {
-    settings: settingsAt(recommended),
+    settings: withTimeouts(settings, recommended),
     outlook: recommended.outlook,
     meetsGoals: recommended.feasible,
-    forTarget: forSplitLimit && settingsAt(forSplitLimit),
     fragileWidthMs: fragileWidthMs < recommended.minMs ? fragileWidthMs : Infinity,
     warnings,
     verdict: verdictForGoal(found, goals),
@@ -162,7 +156,6 @@ export async function systemRecommendation(
       : settings,
     outlook: point.outlook,
     meetsGoals: point.feasible,
-    forTarget: null,
     fragileWidthMs: 0,
     warnings: advice.givenUp === null ? [] : [advice.givenUp],
     verdict: {

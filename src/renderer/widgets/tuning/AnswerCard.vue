@@ -27,7 +27,6 @@ import {
 import PredictionTable from './PredictionTable.vue';
 import RemarkLine from './RemarkLine.vue';
 import SubjectLine from './SubjectLine.vue';
-import TargetVerdict from './TargetVerdict.vue';
 import WhoWins from './WhoWins.vue';
 
 const tuning = useTuningStore();
@@ -163,7 +162,6 @@ const remarks = computed((): Remark[] => {
         }}
       </p>
       <p v-if="answer" class="faint small">{{ assumed }}</p>
-      <TargetVerdict />
     </template>
     <RemarkLine v-model:enlarged="enlarged" :remarks="remarks" />
     <WhoWins v-if="hasWinners && areWinnersFew" :compact="!enlarged" />

@@ -13,7 +13,8 @@ import { changeInWords } from '../../../shared/predict/improvement';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { isSameRange } from '../../../shared/predict/sameSetting';
 import { instabilityInWords } from '../../../shared/predict/stability';
-import { capitalised, inSeries, rangeInWords } from '../../basics/format';
+import { verdictOn } from '../../../shared/results/target';
+import { capitalised, inSeries, percentTick, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { doubtsOn } from '../../state/subject/doubts';
@@ -28,6 +29,7 @@ import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
 const TRIALS_FOR_P99 = 100;
+const SPLIT_STANDINGS = { met: 'meets', missed: 'misses', undecided: 'is not yet known to meet' };
 
 /** Provides the text of the comparison card: its one verdict, and the warnings and notes under its table. */
 export function useVerdictWords() {
@@ -178,6 +180,14 @@ export function useVerdictWords() {
     return lost || (hardware === null ? '' : hardwareInWords(hardware.own, hardware.others));
   }
 
+  /** Says how the current range stands against the goal for split votes; '' without one. */
+  function onSplitGoal(): string {
+    const [limit, own] = [measurement.goals.splitVotes, answers.healthy];
+    if (limit === null || own === null) return '';
+    const standing = SPLIT_STANDINGS[verdictOn(own.splitVotes, limit)];
+    return `${rangeInWords(tuning.settings)} ${standing} your goal of ${percentTick(limit)} split votes (${own.source}).`;
+  }
+
   /** Says why a row is in doubt, in the words beside the large figure, and names the row unless it is the only one. */
   function doubtInWords(pool: Pool): string {
     const text = doubtsOn(pool)[0]?.text ?? '';
@@ -193,7 +203,8 @@ export function useVerdictWords() {
     const further = onOtherDesigns();
     const { headline, why } =
       measured === null ? byPrediction(further !== '') : byMeasurement(measured, further !== '');
-    if (doubted === undefined) return { headline, why: `${why} ${further}`.trim() };
+    if (doubted === undefined)
+      return { headline, why: [why, onSplitGoal(), further].filter(Boolean).join(' ') };
     // Figures that are in doubt make no argument, so the doubt takes their place.
     return {
       headline: measured === null ? headline : `${headline}, but in doubt`,
