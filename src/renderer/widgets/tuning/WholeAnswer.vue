@@ -6,6 +6,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
 import { useLabAnswer, useWhyPending } from '../../state/subject/useLabAnswer';
+import { useViewStore } from '../../state/view/viewStore';
 import BlockList from '../blocks/BlockList.vue';
 
 /** The predicted answer for the cluster on Live with its evidence, as `advise` prints it. */
@@ -25,7 +26,9 @@ const blocks = computed(() => current.value && wholeAdvice(current.value));
 
 /** The advisor has a thread of its own, which a measurement does not stop. */
 function makeWay(): void {
-  if (!isComplete.value && recommendation.current !== null) void lab.attempt((api) => api.stopAdvising());
+  const isRunning = !isComplete.value && recommendation.current !== null;
+  // The Advisor screen may have put its own question to that thread already.
+  if (isRunning && useViewStore().screen !== 'advisor') void lab.attempt((api) => api.stopAdvising());
 }
 watch(
   () => measurement.starting,
