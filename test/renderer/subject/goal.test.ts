@@ -152,3 +152,12 @@ it('the exported table has the goal, and says which rows meet it', async () => {
     [false, true],
   ]);
 });
+
+it('ranges per node get no recommendation, and the verdict says how to try them against the goal', async () => {
+  const nodeTimeouts = [{ node: 1, range: { minMs: 500, maxMs: 800 } }];
+  const { setGoal } = await live({ settings: { ...SLOW, nodeTimeouts } });
+  await setGoal('1000');
+  expect(textOf('Comparison')).toMatch(
+    /no range is recommended\. Measure them .* whether they meet your goal/,
+  );
+});

@@ -88,9 +88,10 @@ export function useVerdictWords() {
         headline: 'Unstable ranges per node',
         why: `With ${tuning.ownRanges}, the cluster ${instabilityInWords([stability])}. Raise the minimum or shorten the heartbeat.`,
       };
+    const onGoal = measurement.goals.p99DowntimeMs === null ? '' : ', and whether they meet your goal';
     return {
       headline: 'Ranges per node',
-      why: `With ${tuning.ownRanges}, no range is recommended. ${confirmation() || 'Measure them to see who wins on real nodes.'}`,
+      why: `With ${tuning.ownRanges}, no range is recommended. ${measuredAgainstGoal() || confirmation() || `Measure them to see who wins on real nodes${onGoal}.`}`,
     };
   }
 
