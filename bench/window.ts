@@ -107,7 +107,10 @@ async function measuredHalfWidth(page: Page): Promise<number> {
 }
 
 async function halfWidthOf(page: Page): Promise<number> {
-  const interval = await page.getByLabel('Split-vote rate').getByText(/^95% CI/).innerText();
+  const interval = await page
+    .getByLabel('Split-vote rate')
+    .getByText(/^95% CI/)
+    .innerText();
   const [low = NaN, high = NaN] = interval.replace('95% CI', '').split('–').map(parseFloat);
   return (high - low) / 2;
 }

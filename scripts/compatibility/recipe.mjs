@@ -51,6 +51,7 @@ const SETTINGS = {
   cluster: CLUSTER,
   waitingEdits: { nodes: 5, blockingWrites: true },
   goals: { p99DowntimeMs: 2000, spuriousPerDay: 0.5, heartbeatsPerSecond: null },
+  notice: null,
   advisor: {
     system: 'etcd',
     goal: { p99DowntimeMs: 9000, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: null },

@@ -180,7 +180,10 @@ it('an event of any length stays inside the status bar', async () => {
 
 it('a long sweep name leaves room for the progress', async () => {
   await page.getByRole('button', { name: 'Experiments', exact: true }).click();
-  await page.locator('.field.name input').fill('A long name '.repeat(6));
+  await page
+    .getByRole('form', { name: 'Custom sweep' })
+    .getByLabel('Name', { exact: true })
+    .fill('A long name '.repeat(6));
   await page.getByLabel('Trials per cell').fill('100000');
   await page.getByRole('button', { name: 'Start sweep' }).click();
   const words = page.locator('.sweep .words', { hasText: 'left' });

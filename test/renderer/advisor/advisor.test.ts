@@ -190,6 +190,7 @@ describe('the advisor screen', () => {
     await click(open.button('Stop'));
     await open.pass(500);
     await click(open.button('Undo settings change'));
+    await click(open.button('Stop it and continue'));
     await open.pass(500);
     expect(open.field('Downtime goal').value).toBe('');
   });
