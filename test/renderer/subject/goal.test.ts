@@ -161,3 +161,20 @@ it('ranges per node get no recommendation, and the verdict says how to try them 
     /no range is recommended\. Measure them .* whether they meet your goal/,
   );
 });
+
+it('Live’s default load changes no range for a goal, however near that is to fragile', () => {
+  const settings = {
+    ...SLOW,
+    latency: { kind: 'fixed', ms: 0.3 },
+    persist: { kind: 'fixed', ms: 5 },
+    preVote: true,
+  };
+  const [onLive, withoutLoad] = [settings.clientLoadPerSecond, 0].map((clientLoadPerSecond) => {
+    const cluster = describeCluster({ ...settings, clientLoadPerSecond });
+    const { minMs, maxMs } = recommendRange(
+      clusterQuestion(cluster, { ...USUAL_GOALS, p99DowntimeMs: 1000 }),
+    ).recommended;
+    return [minMs, maxMs];
+  });
+  expect(onLive).toEqual(withoutLoad);
+});
