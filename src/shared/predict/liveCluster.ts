@@ -38,7 +38,7 @@ function asPredicted(settings: ClusterSettings): ClusterSettings {
 /** Says how a simulation's settings simplify the live cluster's load, in one sentence per difference. */
 export function loadRemarks(
   settings: ClusterSettings,
-  { checkQuorum, clientLoadPerSecond }: CommonSettings = asPredicted(settings),
+  { checkQuorum, clientLoadPerSecond }: CommonSettings,
 ): string[] {
   return [
     ...(clientLoadPerSecond === settings.clientLoadPerSecond

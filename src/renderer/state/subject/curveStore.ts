@@ -88,7 +88,7 @@ export const useCurveStore = defineStore('curve', () => {
     return axis.value === null ? 'This system has no election timeout to vary.' : null;
   });
   const untilMs = computed(() => (axis.value === MAXIMUM ? endMs.value : current.value.minMs));
-  const useLine = (isSketch: boolean, isTurn?: () => boolean) =>
+  const useLine = (isSketch: boolean, isTurn: () => boolean) =>
     useLabAnswer(
       () => ({ goals: measurement.goals, untilMs: untilMs.value, isSketch }),
       ({ settings, system }, details) => lab.lab().predictCurve({ settings, system, ...details }),

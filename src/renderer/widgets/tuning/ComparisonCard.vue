@@ -58,13 +58,13 @@ const limit = computed(() =>
 
 // Labels that wrap leave room for fewer rows. The advised row must be in view, and the current one as far as that allows.
 const frame = useTemplateRef<HTMLElement>('frame');
-const frameSize = useSize(frame);
+const tableSize = useSize(computed(() => frame.value?.querySelector('table') ?? null));
 const keyRows = computed(() => [
   table.rows.findIndex(({ isCurrent }) => isCurrent),
   table.rows.findIndex(({ isRecommended }) => isRecommended),
 ]);
 watch(
-  () => [...keyRows.value, table.rows.length, frameSize.value.width].join(),
+  () => [...keyRows.value, tableSize.value.height].join(),
   () => {
     const box = frame.value;
     if (!box) return;

@@ -117,9 +117,7 @@ const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
   pointer-events: auto;
 }
 
-@media (width < 1160px) {
-  .segment {
-    padding-inline: 4px;
-  }
+.segment {
+  padding-inline: 5px;
 }
 </style>

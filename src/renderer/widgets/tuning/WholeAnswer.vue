@@ -30,12 +30,7 @@ function makeWay(): void {
   // The Advisor screen may have put its own question to that thread already.
   if (isRunning && useViewStore().screen !== 'advisor') void lab.attempt((api) => api.stopAdvising());
 }
-watch(
-  () => measurement.starting,
-  (isStarting) => {
-    if (isStarting) makeWay();
-  },
-);
+watch(() => measurement.starting, makeWay);
 onBeforeUnmount(makeWay);
 </script>
 
