@@ -1,20 +1,22 @@
 import { cached, LruCache } from '../../shared/basics/cache';
 import { LabError } from '../../shared/basics/errors';
 import { canonical } from '../../shared/basics/same';
+import { mostPerSecond } from '../../shared/cluster/load';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { splitFormula } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
 import {
+  ASSUMED_WRITES_PER_SECOND,
   withTimeouts,
   type AdvicePoint,
   type BadDay,
   type FailoverFigures,
   type GoalDowntime,
 } from '../../shared/predict/advice';
-import { busyAndIdle, type ClusterDescription } from '../../shared/predict/description';
+import { busyAndIdle, withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
-import { onBadDay } from '../../shared/results/rangeRule';
+import { isNarrow, onBadDay } from '../../shared/results/rangeRule';
 import { modelOf, sampleOf } from './clusterModel';
 import { stabilityRules } from './electionRules';
 import { coreCrashes, needsCore } from './failovers/coreCrashes';
@@ -105,9 +107,16 @@ export function goalDowntime(cluster: ClusterDescription, size: SampleSize): Goa
   return { p99Ms: crashes.p99Ms() < Infinity ? crashes.p99Ms() : null, writesPerSecond };
 }
 
+/** A narrow range's bad day takes part in its choice, which a load as light as Live's default would change only by chance. */
+export function shownBadDay(cluster: ClusterDescription): ClusterDescription {
+  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = cluster;
+  const isLight = mostPerSecond(cluster) < ASSUMED_WRITES_PER_SECOND;
+  return onBadDay(isLight && isNarrow(minMs, maxMs - minMs) ? withoutLoad(cluster) : cluster);
+}
+
 /** Predicts a cluster with jitter, and slower messages and writes. */
 export function badDayOf(cluster: ClusterDescription, size = USUAL_SAMPLE): BadDay {
-  const slower = onBadDay(cluster);
+  const slower = shownBadDay(cluster);
   return {
     writeMs: medianOf(slower.persist),
     ...shownFigures(slower, { ...size, elections: Math.min(size.elections, BAD_DAY_SAMPLE.elections) }),

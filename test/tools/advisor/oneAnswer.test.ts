@@ -84,7 +84,7 @@ describe('a downtime goal', () => {
       'predict --nodes 3 --latency 0.3 --pre-vote --election-timeout 800-1000 --heartbeat 75 --load 2 --goal-p99 700',
     );
     expect(out).toMatch(
-      /500–700 ms has 0\.[1-6]\d?% split votes[^]*500–700 ms is narrowed for the downtime goal, but is not fragile/,
+      /500–660 ms has 0\.[1-6]\d?% split votes[^]*500–660 ms is narrowed for the downtime goal, but is not fragile/,
     );
   });
 

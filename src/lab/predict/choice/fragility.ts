@@ -1,15 +1,8 @@
-import { mostPerSecond } from '../../../shared/cluster/load';
 import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
 import { splitFormula } from '../../../shared/cluster/splitProbability';
 import { runningNodes } from '../../../shared/delays/places';
 import { majorityOf } from '../../../shared/basics/ids';
-import {
-  ASSUMED_WRITES_PER_SECOND,
-  MAX_LOSS,
-  timeoutsOf,
-  withTimeouts,
-  type MinAndHeartbeat,
-} from '../../../shared/predict/advice';
+import { MAX_LOSS, timeoutsOf, withTimeouts, type MinAndHeartbeat } from '../../../shared/predict/advice';
 import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';
 import { sampleOf } from '../clusterModel';
@@ -21,6 +14,7 @@ import {
   USUAL_SAMPLE,
   type SampleSize,
 } from '../failovers/sampleSize';
+import { shownBadDay } from '../shownFigures';
 
 /** This file decides which ranges are fragile, for predictions, measured ranges and the shading on Live. */
 
@@ -43,18 +37,16 @@ export function isFragile(cluster: ClusterDescription): boolean {
 
 /**
  * Whether a range that `isFragile` passes did so by more than luck. A search for a goal ends at the limit, and so would
- * favour the ranges with a lucky sample. The bad day with a stated load counts too, because that is shown. A load
- * below the assumed write rate, as Live has by default, would change the choice only by chance.
+ * favour the ranges with a lucky sample. The bad day with the stated load counts too, because that is shown.
  */
 export function isSurelyNotFragile(cluster: ClusterDescription): boolean {
   const { minMs, maxMs } = timeoutsOf(cluster);
   if (!isNarrow(minMs, maxMs - minMs)) return true;
-  const slower = onBadDay(cluster);
+  const slower = shownBadDay(cluster);
   const idle = sampleOf(withoutLoad(slower));
-  const isIdle = mostPerSecond(cluster) < ASSUMED_WRITES_PER_SECOND;
   const isWithin = (crashes: Crashes): boolean => crashes.split <= FRAGILE_SPLITS * crashes.crashes;
   return (
-    isWithin((isIdle ? idle : sampleOf(slower)).take(BAD_DAY_SAMPLE)) &&
+    isWithin(sampleOf(slower).take(BAD_DAY_SAMPLE)) &&
     (idle.take(BAD_DAY_SAMPLE).splitVotes.high < FRAGILE_SPLITS || isWithin(idle.take(USUAL_SAMPLE)))
   );
 }

@@ -50,7 +50,6 @@ const hasOthers = computed(() => !same({ ...goals.value, p99DowntimeMs: null }, 
   display: grid;
   grid-template-columns: max-content 70px 20px;
   align-items: center;
-  white-space: nowrap;
 }
 
 .goal :deep(label) {
