@@ -171,7 +171,7 @@ export class RangeContest {
         return winnersAmong(lost.to).some((winner) =>
           hasLongerP99(downtimesOf(loser), downtimesOf(winner), tests),
         );
-      // These rest on predictions, apart from a goal on split votes, which has a sequential test of its own.
+      // These losses need no further test: they rest mainly on predictions, or on the sequential test of a split-vote goal.
       case 'unstable':
       case 'unproven':
       case 'goal':

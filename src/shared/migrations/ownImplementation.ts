@@ -10,7 +10,7 @@ import { targetSchema } from '../results/target';
 
 const NAME = 'My own implementation';
 
-/** What the Advisor stored for "My own implementation" up to 0.10.0. A part is undefined if it stored none. */
+/** The cluster and the goals of "My own implementation" up to 0.10.0. Each is undefined if the Advisor stored none. */
 export interface OwnImplementation {
   readonly cluster?: WantedCluster | undefined;
   readonly goals?: Goals | undefined;
