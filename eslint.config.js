@@ -37,6 +37,7 @@ export const folders = {
     'results',
     'scenario',
     'predict',
+    'verdict',
     'sweep',
     'reference',
     'diagnosis',

@@ -8,7 +8,7 @@ import { differencesOf, lostProtectionInWords } from '../../shared/pools/designN
 import { hardwareInWords, type JudgedDesign } from '../../shared/pools/hardwareWords';
 import { wayOf } from '../../shared/pools/pool';
 import { judgedRange } from '../../shared/pools/rangeRows';
-import { verdictInWords, whyNoneIsLeft } from '../../shared/pools/rangeVerdictWords';
+import { verdictInWords, whyNoneIsLeft } from '../../shared/verdict/reasonWords';
 import type { Result } from '../../shared/pools/result';
 import { faultsKey, setupOf } from '../../shared/pools/setup';
 import type { Timeouts } from '../../shared/predict/advice';

@@ -81,15 +81,6 @@ export function differencesBeside(
   });
 }
 
-/** Names a design in a sentence: "150–300 ms with PreVote". */
-export function designInWords(range: string, differences: readonly string[]): string {
-  if (differences.length === 0) return range;
-  const lacking = differences.flatMap((phrase) => /^no (.*)/.exec(phrase)?.[1] ?? []);
-  return lacking.length === differences.length
-    ? `${range} without ${inSeries(lacking, 'or')}`
-    : `${range} with ${inSeries(differences)}`;
-}
-
 /** Returns a sentence on the protection that a design gives up, which leader crashes cannot show; '' if it keeps all. */
 export function lostProtectionInWords(current: ClusterSettings, design: ClusterSettings): string {
   const lost = SWITCHES.filter((id) => current[id] && !design[id]);

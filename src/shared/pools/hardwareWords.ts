@@ -6,7 +6,7 @@ import { atSettingInWords, serversInWords } from '../predict/improvement';
 import { chosenRange, exceedsBeyondChance, judgeRanges, type JudgedRange } from '../predict/measuredRanges';
 import { rivalsKey } from './design';
 import { changesTo, type Labelled } from './designNames';
-import { costsOf, splitsAgainst } from './rangeVerdictWords';
+import { costsOf, splitsAgainst } from '../verdict/reasonWords';
 
 /** A measured design with the figures by which it is judged. */
 export type JudgedDesign = JudgedRange & Labelled;

@@ -6,7 +6,7 @@ import { comparisonOf, offerOf } from '../../../src/renderer/state/subject/offer
 import { rangeColours } from '../../../src/renderer/state/subject/rangeColours';
 import { tableRows } from '../../../src/renderer/state/subject/tableRows';
 import { judge, type Evidence } from '../../../src/renderer/state/subject/verdict';
-import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
+import { verdictInWords } from '../../../src/shared/verdict/reasonWords';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { poolsOf } from '../../../src/shared/pools/pool';
 import { describeCluster } from '../../../src/shared/predict/description';

@@ -12,7 +12,7 @@ import {
 } from '../../../src/shared/predict/measuredRanges';
 import { judgedByGoals, meetsGoals } from '../../../src/shared/predict/measuredGoals';
 import type { Stability } from '../../../src/shared/predict/stability';
-import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
+import { verdictInWords } from '../../../src/shared/verdict/reasonWords';
 
 /** The interval of the p99 is ±6% at 1,000 trials. */
 function range(

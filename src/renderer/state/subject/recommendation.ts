@@ -2,7 +2,7 @@ import { asSentence, duration, rangeInWords } from '../../../shared/basics/forma
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
-import type { VerdictWords } from '../../../shared/pools/rangeVerdictWords';
+import type { VerdictWords } from '../../../shared/verdict/reasonWords';
 import {
   GOAL_NAMES,
   goalsInForce,

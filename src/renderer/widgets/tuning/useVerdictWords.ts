@@ -6,7 +6,7 @@ import { changeFrom, differencesOf, lostProtectionInWords } from '../../../share
 import { hardwareInWords } from '../../../shared/pools/hardwareWords';
 import type { Pool } from '../../../shared/pools/pool';
 import { rowNameAmong, type RangeRow } from '../../../shared/pools/rangeRows';
-import { onDowntimeGoal, verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
+import { onDowntimeGoal, verdictInWords, type VerdictWords } from '../../../shared/verdict/reasonWords';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { settingInWords } from '../../../shared/predict/adviceFigures';
 import { changeInWords } from '../../../shared/predict/improvement';

@@ -13,7 +13,6 @@ import {
 } from '../predict/measuredRanges';
 import { whyUnfit } from '../predict/stability';
 import { SAME_P99 } from '../results/rangeRule';
-import { designInWords } from './designNames';
 
 export interface VerdictWords {
   /** The result, without a full stop. */
@@ -38,6 +37,15 @@ export interface VerdictSubjects {
 
 interface Context extends VerdictSubjects {
   readonly nameOf: (range: JudgedRange) => string;
+}
+
+/** Names a design in a sentence: "150–300 ms with PreVote". */
+export function designInWords(range: string, differences: readonly string[]): string {
+  if (differences.length === 0) return range;
+  const lacking = differences.flatMap((phrase) => /^no (.*)/.exec(phrase)?.[1] ?? []);
+  return lacking.length === differences.length
+    ? `${range} without ${inSeries(lacking, 'or')}`
+    : `${range} with ${inSeries(differences)}`;
 }
 
 /** Returns a function that names a range by its timeouts and design, and by its heartbeat too if another has that name. */
