@@ -102,7 +102,7 @@ export async function openComparison(
         first === undefined
           ? []
           : await cluster.frozenDuring(() => runSideBySide(sides, { ...options, spawner: first.spawner }));
-      return { summaries, better: contest?.isInDoubt === false ? contest.winner?.settings : undefined };
+      return { summaries, better: contest?.winner?.settings };
     },
   };
 }

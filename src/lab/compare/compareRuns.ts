@@ -1,6 +1,8 @@
 import type { JudgedComparison } from '../../shared/contract/calls';
 import { LabError } from '../../shared/basics/errors';
 import { ecdf } from '../../shared/basics/histogram';
+import { doubtOn } from '../../shared/predict/doubtfulTrials';
+import { measuredFigures } from '../../shared/predict/measuredRanges';
 import { nameResults } from '../../shared/results/naming';
 import {
   COMPARED_QUANTILES,
@@ -64,20 +66,18 @@ export async function compareRuns(runsFolder: string, request: JudgedComparison)
     await Promise.all(request.runIds.map((runId) => openRun(runsFolder, runId))),
   );
   const base = loaded.find(({ compared }) => compared.runId === baseline);
-  const others = loaded.filter((run) => run !== base);
-  const { tests, differences } = base ? runDifferences(others, base) : { tests: 0, differences: [] };
+  const results = loaded.map(({ result }) => result);
+  const ranges =
+    base && !infos.some(hasUnknownSettings) ? await bestRun(results, base.result, request.goals) : null;
+  const tested = (run: (typeof loaded)[number]): SampledRun =>
+    ranges === null ? run : { ...run, judged: measuredFigures(run.result.summary) };
+  const others = loaded.filter((run) => run !== base).map(tested);
+  const { tests, differences } = base ? runDifferences(others, tested(base)) : { tests: 0, differences: [] };
   return {
     title: titleOfComparison(infos),
     shared: nameResults(infos).shared,
     baseline,
-    ranges:
-      base && !infos.some(hasUnknownSettings)
-        ? await bestRun(
-            loaded.map(({ result }) => result),
-            base.result,
-            request.goals,
-          )
-        : null,
+    ranges,
     differs: differences.some(({ differsIn }) => differsIn.length > 0),
     tests,
     runs: loaded.map(({ compared }) => compared),
@@ -111,11 +111,13 @@ async function load(
   const { trials, capped, splitVoteRate, firstTermSplitRate } = statistics;
   const samples = { sorted, censored: capped };
   const at = (name: ComparedQuantile) => quantileEstimate(samples, COMPARED_QUANTILES[name]);
+  const summary = { ...digest.summary, ...statistics, downtimeIntervals: { p50: at('p50'), p99: at('p99') } };
   return {
     samples,
-    summary: { ...digest.summary, ...statistics, downtimeIntervals: { p50: at('p50'), p99: at('p99') } },
+    summary,
     compared: {
       ...run,
+      doubt: doubtOn({ experiment, summary }),
       trials,
       clean: digest.summary.clean,
       capped,

@@ -4,18 +4,11 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { areRivals } from '../../shared/pools/design';
 import { judgedRange } from '../../shared/pools/rangeRows';
-import { doubtsOnTrials } from '../../shared/predict/doubtfulTrials';
 import type { Goals } from '../../shared/predict/goals';
-import {
-  bestMeasured,
-  exchangeIn,
-  isWorthMedian,
-  type JudgedRange,
-  type Loser,
-  type RangesVerdict,
-} from '../../shared/predict/measuredRanges';
+import { isWorthMedian, type JudgedRange, type Loser } from '../../shared/predict/measuredRanges';
 import type { Risks } from '../../shared/predict/stability';
 import type { TrialRecord } from '../../shared/results/trialRecord';
+import { isContested, reachVerdict, type Verdict } from '../../shared/verdict/verdict';
 import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/sequentialDifference';
 import type { SummaryBuilder } from '../trial/summary';
 
@@ -98,29 +91,23 @@ export class RangeContest {
     this.#look();
   }
 
-  /** Returns the best rival, or undefined if several tie or the trials are too few for a verdict. */
+  /** Returns the best rival, or undefined if several tie, or the trials are too few or in doubt. */
   get winner(): Contestant | undefined {
-    return this.#winnerOf(this.#verdict());
+    const verdict = this.#verdict();
+    return verdict?.doubts.length === 0 ? this.#winnerOf(verdict) : undefined;
   }
 
-  /** Whether the trials of any rival are in doubt. A design may then have lost only to a busy machine. */
-  get isInDoubt(): boolean {
-    return this.#rivals.some(
-      ({ experiment, trials }) => doubtsOnTrials({ experiment, summary: trials.summary(null) }).length > 0,
+  #winnerOf(verdict: Verdict | null): Contestant | undefined {
+    return verdict?.reason.kind === 'best' ? this.#rivals[Number(verdict.winner?.id)] : undefined;
+  }
+
+  #verdict(): Verdict | null {
+    const judged = this.#rivals.map(({ experiment, risks, trials }, at) =>
+      judgedRange({ id: String(at), experiment, summary: trials.summary(null) }, risks, this.goals),
     );
-  }
-
-  #winnerOf(verdict: RangesVerdict | null): Contestant | undefined {
-    const [best, tied] = verdict?.best ?? [];
-    return best === undefined || tied !== undefined ? undefined : this.#rivals[Number(best.id)];
-  }
-
-  #verdict(): RangesVerdict | null {
-    return bestMeasured(
-      this.#rivals.map(({ experiment, risks, trials }, at) =>
-        judgedRange({ id: String(at), experiment, summary: trials.summary(null) }, risks, this.goals),
-      ),
-    );
+    // Live compares its current design with the recommended one first.
+    const verdict = reachVerdict(judged, { currentId: '0', recommendedId: '1' });
+    return isContested(verdict) ? verdict : null;
   }
 
   #look(): void {
@@ -133,14 +120,14 @@ export class RangeContest {
     // If all rivals lose, it is for being unstable or fragile, which no trial changes.
     const isSettled =
       winner === undefined
-        ? verdict?.best.length === 0
+        ? verdict?.reason.kind === 'none'
         : winner === this.#proven || verdict?.losers.every((lost) => this.#isProven(lost)) === true;
     this.#untold = this.#untold.filter((other) => !this.#differsFromFirst(other));
     this.#isForeseen = (isSettled || this.#rivals.length === 1) && this.#untold.length === 0;
     if (share < 1) return;
     if (isSettled) this.#proven = winner ?? this.#proven;
     this.#isDecided = this.#isForeseen;
-    const mayFindBest = verdict !== null && exchangeIn(verdict)?.isTradeOff === false;
+    const mayFindBest = verdict?.reason.kind === 'undecided';
     this.#lacksTrials = !isSettled && (winner !== undefined || this.#proven !== undefined || mayFindBest);
   }
 

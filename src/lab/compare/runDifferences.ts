@@ -1,3 +1,4 @@
+import { gapBetween, type JudgedRange } from '../../shared/predict/measuredRanges';
 import {
   COMPARED_QUANTILES,
   type ComparedMetric,
@@ -19,11 +20,13 @@ export interface SampledRun {
   readonly compared: ComparedRun;
   /** The run's downtimes, ms. */
   readonly samples: CensoredSamples;
+  /** The figures by which a verdict on ranges has judged the run, if there is one. */
+  readonly judged?: Pick<JudgedRange, 'splits' | 'p99'> | undefined;
 }
 
 /**
  * Compares runs with a baseline. The tests of all runs share `ERROR_RATE` equally (Bonferroni), so their intervals hold
- * together with 95% confidence.
+ * together with 95% confidence. The figures that a verdict has judged keep its test, or the two would disagree.
  */
 export function runDifferences(
   runs: readonly SampledRun[],
@@ -53,12 +56,12 @@ function differenceOf(run: SampledRun, base: SampledRun, confidence: number): Ru
   const at = (p: number) => (alike ? quantileDifference(a, b, p, confidence) : NOT_COMPARED);
   const estimates = {
     medianMs: at(COMPARED_QUANTILES.p50),
-    p99Ms: at(COMPARED_QUANTILES.p99),
-    splitVoteRate: rateDifference(
-      run.compared.splitVoteRate,
-      base.compared.splitVoteRate,
-      ({ successes, n }) => exactProportion(successes, n, confidence),
-    ),
+    p99Ms: asJudged('p99', run, base) ?? at(COMPARED_QUANTILES.p99),
+    splitVoteRate:
+      asJudged('splits', run, base) ??
+      rateDifference(run.compared.splitVoteRate, base.compared.splitVoteRate, ({ successes, n }) =>
+        exactProportion(successes, n, confidence),
+      ),
     spuriousRatio: spuriousRatio(run.compared, base.compared, confidence),
     ks: alike ? kolmogorovSmirnov(a.sorted, b.sorted, { a: a.censored, b: b.censored }, confidence) : null,
   };
@@ -75,6 +78,15 @@ function differenceOf(run: SampledRun, base: SampledRun, confidence: number): Ru
     differsIn: differs.filter((metric) => metric !== false),
   };
   return { ...difference, ...differenceInWords(difference, run.compared, base.compared) };
+}
+
+function asJudged(
+  figure: 'splits' | 'p99',
+  { judged: a }: SampledRun,
+  { judged: b }: SampledRun,
+): Estimate | null {
+  const gap = a && b && gapBetween(a[figure], b[figure]);
+  return gap && Object.values(gap).every(Number.isFinite) ? gap : null;
 }
 
 function excludes({ low, high }: Estimate, value: number): boolean {

@@ -1,3 +1,4 @@
+import { advisedOnLive } from './advisedOnLive';
 import { cancellable, type CancelFlag } from './cancellation';
 import { whatHelps } from './choice/improvements';
 import { predictCurve } from './choice/predictCurve';
@@ -13,6 +14,7 @@ import { summariseTrials } from './summariseTrials';
 const CALCULATIONS = {
   computePrediction,
   recommendRange,
+  advisedOnLive,
   whatHelps,
   settingsPreferring,
   forecastFor,

@@ -1,33 +1,36 @@
 import { basename, dirname } from 'node:path';
 import { versionedCsv } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
-import { same } from '../../shared/basics/same';
-import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
+import { canonical, same } from '../../shared/basics/same';
+import { asRun } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS, KIND_WORDS } from '../../shared/experiment/experimentKinds';
+import { timingOf } from '../../shared/cluster/settings';
+import { statementOf } from '../../shared/experiment/liveSettings';
+import { designBeside, designOf, rivalsKey } from '../../shared/pools/design';
+import { tableKey } from '../../shared/pools/designVerdict';
+import type { JudgedDesign } from '../../shared/pools/hardwareWords';
 import { taskOf } from '../../shared/pools/method';
-import { competes, contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
-import { comparablePools, judgedRange, rangeRows, standingIn } from '../../shared/pools/rangeRows';
-import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
-import { beyondSetup, hasFaults, setupOf } from '../../shared/pools/setup';
-import { rangesTable } from '../../shared/pools/tables';
-import { MAX_LOSS, type Timeouts } from '../../shared/predict/advice';
-import { clusterQuestion } from '../../shared/predict/adviceInputs';
-import { describeCluster } from '../../shared/predict/description';
+import { contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
 import {
-  bestMeasured,
-  chosenRange,
-  type JudgedRange,
-  type RangesVerdict,
-} from '../../shared/predict/measuredRanges';
+  comparablePools,
+  judgedRange,
+  marksIn,
+  rangeRows,
+  type RangeRow,
+} from '../../shared/pools/rangeRows';
+import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
+import { beyondSetup } from '../../shared/pools/setup';
+import { rangesTable } from '../../shared/pools/tables';
+import type { JudgedRange } from '../../shared/predict/measuredRanges';
 import { METHOD_PATHS, nameResults } from '../../shared/results/naming';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
 import { SETTINGS } from '../../shared/settings/settings';
 import { whyUnused } from '../../shared/settings/unused';
-import { competingCells, preferredCells } from '../../shared/sweep/preferredCells';
+import { competingCells } from '../../shared/sweep/preferredCells';
+import { storedVerdict } from '../compare/storedVerdict';
 import { forecastOf, risksIn, sampleForEachOf } from '../predict/forecast';
-import { chooseRange } from '../predict/choice/recommendRange';
 import type { SampleSize } from '../predict/failovers/sampleSize';
 import { stabilityIn } from '../predict/choice/stability';
 import { loadRun } from '../runs/library';
@@ -47,13 +50,14 @@ interface Stored extends Result {
   readonly parent: string;
   /** How a sweep over ranges judges this cell; null if the sweep leaves it out of its choice. */
   readonly inSweep?: JudgedRange | null;
-  /** Whether that sweep recommends this cell. */
-  readonly isPreferred?: boolean;
+  /** The result's experiment with the software in use: a run's own, or that of a sweep's base. */
+  readonly current: Experiment;
 }
 
 /**
  * Formats runs and sweeps as the Live screen's table of timeout ranges, in which equal results are pooled. Results with
- * other settings follow as groups of their own. No range is current.
+ * other hardware or conditions follow as groups of their own. As in `compare`, a group's first source stands for the
+ * design in use.
  *
  * @throws LabError `bad-argument` if a source cannot be in the table, `bad-file`
  */
@@ -64,9 +68,8 @@ export async function rangesCsv(
   const here = originOf(recordedHere(version)).machine;
   const distinct = [...new Map(sources.map((source) => [source.folder, source])).values()];
   const read = await Promise.all(distinct.map((source) => readSource(source, here)));
-  const results = read
-    .flatMap((source) => source.results)
-    .sort((a, b) => b.startedAt.localeCompare(a.startedAt));
+  const given = read.flatMap((source) => source.results);
+  const results = given.toSorted((a, b) => b.startedAt.localeCompare(a.startedAt));
   requireOneTable(results);
   const pools = await pooled(results);
   const size = sampleForEachOf(pools.length);
@@ -76,23 +79,20 @@ export async function rangesCsv(
     SETTINGS.heartbeat.path,
     ...METHOD_PATHS,
   ]);
-  const groups = pools
-    .filter((pool) => pools.find((other) => competes(pool, other)) === pool)
-    .map((first) => {
-      const rivals = pools.filter((pool) => competes(first, pool));
-      const judged = comparablePools(rivals).flatMap((pool) => judgedOf(pool, results, size) ?? []);
-      const verdict = bestMeasured(judged);
-      const chosen = verdict && recommendedRange(verdict, results);
-      return rangeRows(rivals).map(({ measured, ...row }) => ({
+  const groups: RangeRow[][] = [];
+  for (const rivals of Map.groupBy(pools, groupKey).values()) {
+    const verdict = await verdictOn(comparablePools(rivals), given, size);
+    groups.push(
+      rangeRows(rivals).map(({ measured, ...row }) => ({
         ...row,
+        ...marksIn(verdict, row.id),
         differences: measured ? (labels[pools.indexOf(measured)] ?? []) : [],
         measured,
-        standing: standingIn(verdict, row.id),
-        isRecommended: row.id === chosen?.id,
         stability: measured ? stabilityIn(measured.experiment) : undefined,
         forecast: measured ? forecastOf(measured.experiment, size) : undefined,
-      }));
-    });
+      })),
+    );
+  }
   const { columns, rows } = rangesTable(groups.flat());
   return {
     content: versionedCsv([columns, ...rows], version),
@@ -101,7 +101,7 @@ export async function rangesCsv(
       ...pools.flatMap(uncountedInWords),
       ...(groups.length > 1
         ? [
-            `The rows form ${groups.length} groups that differ in more than their timeouts. best_measured applies within a group.`,
+            `The rows form ${groups.length} groups that differ in their hardware or conditions. best_measured applies within a group.`,
           ]
         : []),
     ],
@@ -121,11 +121,14 @@ async function readSource(
     if (results.length === 0) throw refusal('it has no trials');
     const damage = info.damage === null ? [] : [`Sweep ${id} is damaged: ${info.damage}`];
     const competing = competingCells(info.sweep, cells).flat();
-    const preferred = preferredCells(info.sweep, cells);
     const stored = results.map((result): Stored => {
       const inSweep = competing.find(({ cell }) => same(result.of, { sweepId: info.sweepId, cell })) ?? null;
-      const isPreferred = preferred.some(({ cell }) => cell === inSweep?.cell);
-      return { ...result, parent, isPreferred, ...(competing.length > 0 && { inSweep }) };
+      const { experiment } = result;
+      const current = {
+        ...experiment,
+        cluster: { ...experiment.cluster, ...timingOf(info.sweep.base.cluster) },
+      };
+      return { ...result, parent, current, ...(competing.length > 0 && { inSweep }) };
     });
     return { results: stored, damage };
   }
@@ -133,39 +136,33 @@ async function readSource(
   const { name, startedAt, experiment, summary, origin } = run;
   if (summary.trials === 0) throw refusal('it has no trials');
   if (hasUnknownSettings(run)) throw refusal('some of its settings are unknown. Use compare instead');
-  const result = { id, of: { runId: id }, name, startedAt, experiment, summary, parent };
+  const result = { id, of: { runId: id }, name, startedAt, experiment, summary, parent, current: experiment };
   return { results: [{ ...result, ...whereMeasured(here, origin) }], damage: damageInWords([run]) };
 }
 
-/** Settles a tie as a sweep has, or else as Live does: in favour of the tied range that the prediction recommends. */
-function recommendedRange(verdict: RangesVerdict, results: readonly Stored[]): JudgedRange | undefined {
-  const chosen = chosenRange(
-    verdict,
-    results.flatMap(({ id, isPreferred }) => (isPreferred ? id : [])),
-  );
-  const result = results.find(({ id }) => id === chosen?.id);
-  if (verdict.best.length === 1 || result === undefined || result.isPreferred === true) return chosen;
-  const advised = advisedOnLive(result.experiment);
-  return verdict.best.find(({ timeouts }) => same(timeouts, advised)) ?? chosen;
+/** Equal for the pools that compete for one verdict. */
+function groupKey(pool: Pool): string {
+  const run = { experiment: asRun(pool.experiment) };
+  return canonical([tableKey(run), rivalsKey(designOf(run)), beyondSetup(pool.experiment)]);
 }
 
-/** Returns Live's recommendation for an experiment's built-in nodes, or null if Live has none for such trials. */
-function advisedOnLive(experiment: Experiment): Timeouts | null {
-  const setup = setupOf(experiment);
-  const { settings, system } = setup;
-  const isOnLive =
-    experiment.engine === 'processes' && !hasFaults(setup) && beyondSetup(experiment).length === 0;
-  if (!isOnLive || system !== undefined || hasNodeTimeouts(settings) || settings.loss > MAX_LOSS) return null;
-  const { minMs, maxMs, heartbeatMs } = chooseRange(clusterQuestion(describeCluster(settings))).recommended;
-  return { minMs, maxMs, heartbeatMs };
-}
-
-/** Returns a pool as a contestant. A sweep's cell takes part as in that sweep, so that both name the same range. */
-function judgedOf(pool: Pool, results: readonly Stored[], size: SampleSize): JudgedRange | null {
-  const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
-  return inSweep === null || whyUnused('electionTimeout', [pool.experiment]) !== null
-    ? null
-    : judgedRange(pool, inSweep ?? risksIn(pool.experiment, size));
+/**
+ * Judges the pools of a group. A sweep's cell takes part as in that sweep, so that both name the same range.
+ *
+ * @param results in the order of their sources
+ */
+async function verdictOn(pools: readonly Pool[], results: readonly Stored[], size: SampleSize) {
+  const { current } = results.find(({ id }) => pools.some(({ ids }) => ids.includes(id))) ?? {};
+  if (current === undefined) return null;
+  const own = statementOf(current);
+  const judged = pools.flatMap((pool): JudgedDesign[] => {
+    const { experiment } = pool;
+    const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
+    if (inSweep === null || whyUnused('electionTimeout', [experiment]) !== null) return [];
+    const range = judgedRange(pool, inSweep ?? risksIn(experiment, size));
+    return [{ ...range, settings: designBeside(pool, own), experiment }];
+  });
+  return await storedVerdict(judged, current);
 }
 
 /** Requires results to have distinct ids and the same task, whose trials involve an election. */

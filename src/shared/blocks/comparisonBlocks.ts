@@ -8,7 +8,6 @@ import {
   type Comparison,
   type RunDifference,
 } from '../results/runs/comparison';
-import { unknownOutcomesInWords } from '../results/unknownOutcomes';
 import { cellWords } from '../results/metricWords';
 import { nameBesideLabel } from '../results/runs/title';
 import { winCell } from './winBlocks';
@@ -36,20 +35,21 @@ export function comparisonVerdict(comparison: Comparison): Block[] {
   const { ranges } = comparison;
   return blocksOf(
     text(warningsOn(comparison), 'warn'),
-    lead(ranges?.headline ?? verdictInWords(comparison)),
+    lead(
+      ranges !== null && ranges.doubted.length > 0
+        ? { text: ranges.headline, tone: 'warn' }
+        : (ranges?.headline ?? differenceInBrief(comparison)),
+    ),
     text(ranges?.why ?? directionsInWords(comparison)),
   );
 }
 
 /** Builds sections that describe in prose how each run differs from the baseline. */
-export function differenceDetails({ runs, baseline, differences, tests }: Comparison): Block[] {
+export function differenceDetails(comparison: Comparison): Block[] {
+  const { runs, baseline, differences } = comparison;
   const titleOf = (runId: string) => `${labelOf(runs, runId)} vs ${labelOf(runs, baseline)}`;
   return blocksOf(
-    tests > 1 &&
-      text(
-        `Among ${tests} comparisons, one could differ by chance alone. The intervals and limits below are widened to keep that risk under 5%.`,
-        'soft',
-      ),
+    text(onChance(comparison), 'soft'),
     differences.map(({ runId, words, ksWords }) =>
       section(titleOf(runId), text(words.filter((sentence) => sentence !== ksWords))),
     ),
@@ -60,7 +60,16 @@ export function differenceDetails({ runs, baseline, differences, tests }: Compar
   );
 }
 
-function verdictInWords({ runs, baseline, differences, differs, tests }: Comparison): string {
+/** Says how the intervals of the differences allow for chance. */
+function onChance({ ranges, tests }: Comparison): string | null {
+  if (ranges !== null)
+    return 'Split votes and p99s have the 95% intervals that the verdict uses. The other intervals and limits are widened for the number of comparisons.';
+  return tests > 1
+    ? `Among ${tests} comparisons, one could differ by chance alone. The intervals and limits are widened to keep that risk under 5%.`
+    : null;
+}
+
+function differenceInBrief({ runs, baseline, differences, differs, tests }: Comparison): string {
   if (tests === 0) return 'The runs have no result that can be compared.';
   if (!differs) return `The runs cannot be distinguished${runs.length > 2 ? ' from the baseline' : ''}.`;
   const differing = differences.filter(({ differsIn }) => differsIn.length > 0);
@@ -143,10 +152,6 @@ export function comparedNumbers({ runs, settings }: Comparison): Block[] {
   return blocksOf(
     tables,
     settings.length === 0 && text('All runs have the same settings, as far as they are known.', 'soft'),
-    runs.flatMap(({ label, splitVoteRate }) => {
-      const unknown = unknownOutcomesInWords(splitVoteRate);
-      return text(unknown && `${label}: ${unknown}`, 'warn');
-    }),
     text([...new Set(runs.map(({ kind }) => whyNoSplitRate(kind)))], 'soft'),
   );
 }
@@ -164,7 +169,7 @@ export function differenceTable({ runs, differences }: Comparison): Block {
   return table(
     head,
     differences.map(rowOf),
-    'Each run minus the baseline. The intervals and limits are widened for the number of comparisons.',
+    'Each run minus the baseline, with the intervals that Differences explains.',
   );
 }
 

@@ -275,7 +275,7 @@ export const CALLS = {
   importRun: call(importSchema).answers<RunInfo[]>(),
   /** Checks a trace that any Raft implementation has written (docs/traces.md). */
   checkTrace: call(traceFilesSchema).answers<TraceView>(),
-  compareRuns: call(comparisonRequestSchema).answers<Comparison>(),
+  compareRuns: call(judgedComparisonSchema).answers<Comparison>(),
   exportRun: call(exportRequestSchema).answers<FileOffer>(),
   exportPool: call(z.strictObject({ parts: poolSchema, kind: poolExportKindSchema })).answers<FileOffer>(),
   exportComparison: call(judgedComparisonSchema).answers<FileOffer>(),

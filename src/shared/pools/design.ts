@@ -1,7 +1,7 @@
 import { cached } from '../basics/cache';
 import { MAX_NODES } from '../basics/ids';
 import { DEFAULT_SETTINGS, timingOf, type ClusterSettings, type CommonSettings } from '../cluster/settings';
-import { withTraits } from '../cluster/traits';
+import { activeTraits, withTraits } from '../cluster/traits';
 import { roundTripsInUse, tableOf, type Places } from '../delays/places';
 import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields, restated, statementOf } from '../experiment/liveSettings';
@@ -10,8 +10,8 @@ import { NO_FAULTS, setupKey, type Setup } from './setup';
 
 /**
  * This file defines a design: the part of a cluster that a user can decide. Its software is the timeouts, the heartbeat,
- * PreVote, CheckQuorum and the traits, and its hardware the nodes, their sites and their disks. The designs of one table
- * share the rest, which is the system, the network and the load.
+ * PreVote and CheckQuorum. Its hardware is what no setting changes: the nodes, their sites and their disks, and whether
+ * writes block. The designs of one table share the rest, which is the system, the network, the transport and the load.
  */
 
 /** Returns a function that gives the key of some part of a design. A table compares its rows at every answer. */
@@ -24,13 +24,15 @@ function keyOfPart(
 }
 
 export function withSoftware(settings: ClusterSettings, software: ClusterSettings): ClusterSettings {
-  return withTraits({ ...settings, ...timingOf(software) }, software);
+  return { ...settings, ...timingOf(software) };
 }
 
 export const designKey = keyOfPart((design) => design);
 const curveKey = keyOfPart((design) => withTimeouts(design, DEFAULT_TIMEOUTS));
 /** Equal for designs that differ only in their software. Ranges per node serve another goal, and must be equal too. */
-export const rivalsKey = keyOfPart((design) => withSoftware(design, DEFAULT_SETTINGS));
+export const rivalsKey = keyOfPart((design) =>
+  withTraits(withSoftware(design, DEFAULT_SETTINGS), activeTraits(design)),
+);
 
 export function sameDesign(a: ClusterSettings, b: ClusterSettings): boolean {
   return designKey(a) === designKey(b);
@@ -83,7 +85,7 @@ export function clusterKey({ settings, system }: Setup): string {
   // With fewer nodes than sites, the key would leave out some sites.
   const shared = withTraits(
     { ...cluster, ...timingOf(DEFAULT_SETTINGS), nodes: MAX_NODES, durability, places },
-    {},
+    activeTraits({ transport: cluster.transport }),
   );
   return setupKey({ settings: shared, system, own: NO_FAULTS });
 }

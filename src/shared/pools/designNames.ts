@@ -8,7 +8,7 @@ import type { Experiment } from '../experiment/experiment';
 import { differencesFrom, METHOD_PATHS, nameResults } from '../results/naming';
 import type { Tested } from '../settings/columns';
 import { SETTINGS, SWITCHES } from '../settings/settings';
-import { rivalsKey, withSoftware } from './design';
+import { areRivals, rivalsKey, withSoftware } from './design';
 import { experimentOf, NO_FAULTS } from './setup';
 
 /** A design with the experiment that measured it, if one has. */
@@ -21,7 +21,13 @@ const pathsOf = (...settings: readonly { readonly path: string }[]): string[] =>
   settings.map(({ path }) => path);
 /** The settings that a row has in other places than its label. */
 const UNLABELLED = [...pathsOf(SETTINGS.electionTimeout, SETTINGS.heartbeat), ...METHOD_PATHS];
-const HARDWARE = pathsOf(SETTINGS.nodes, SETTINGS.places, SETTINGS.persist, SETTINGS.durability);
+const HARDWARE = pathsOf(
+  SETTINGS.nodes,
+  SETTINGS.places,
+  SETTINGS.persist,
+  SETTINGS.durability,
+  SETTINGS.blockingWrites,
+);
 
 const experiments = new WeakMap<ClusterSettings, Map<string, Experiment>>();
 
@@ -79,6 +85,16 @@ export function differencesBeside(
       ? own
       : [...hardware, ...own.filter((phrase) => whole[at]?.includes(phrase))];
   });
+}
+
+/** Returns phrases for the hardware of a design, as far as other designs differ from it: "5 nodes". */
+export function hardwareBeside(own: Labelled, designs: readonly Labelled[]): readonly string[] {
+  const others = designs.filter(({ settings }) => !areRivals(settings, own.settings));
+  const distinct = new Map(others.map((other) => [rivalsKey(other.settings), other]));
+  const phrases = [...distinct.values()].flatMap((other) =>
+    changesTo(own, { ...other, settings: withSoftware(other.settings, own.settings) }),
+  );
+  return [...new Set(phrases)];
 }
 
 /** Returns a sentence on the protection that a design gives up, which leader crashes cannot show; '' if it keeps all. */

@@ -3,10 +3,11 @@ import { same } from '../basics/same';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import { predictedWrite } from '../experiment/chargedWrites';
 import { atSettingInWords, serversInWords } from '../predict/improvement';
-import { chosenRange, exceedsBeyondChance, judgeRanges, type JudgedRange } from '../predict/measuredRanges';
+import { exceedsBeyondChance, type JudgedRange } from '../predict/measuredRanges';
+import { costsOf, splitsAgainst } from '../verdict/reasonWords';
+import { reachVerdict } from '../verdict/verdict';
 import { rivalsKey } from './design';
 import { changesTo, type Labelled } from './designNames';
-import { costsOf, splitsAgainst } from '../verdict/reasonWords';
 
 /** A measured design with the figures by which it is judged. */
 export type JudgedDesign = JudgedRange & Labelled;
@@ -21,9 +22,9 @@ const MOST_NAMED = 2;
  */
 export function hardwareInWords(own: JudgedDesign, others: readonly JudgedDesign[]): string {
   if (own.p99.value === Infinity || hasNodeTimeouts(own.settings)) return '';
-  const plain = others.filter(({ settings }) => !hasNodeTimeouts(settings));
+  const plain = others.filter(({ settings, doubt }) => !hasNodeTimeouts(settings) && !doubt);
   return [...Map.groupBy(plain, ({ settings }) => rivalsKey(settings)).values()]
-    .flatMap((rivals) => chosenRange(judgeRanges(rivals)) ?? [])
+    .flatMap((rivals) => reachVerdict(rivals).winner ?? [])
     .filter((best, at) => at === 0 || gainsOf(best, own).length > 0)
     .slice(0, MOST_NAMED)
     .map((best) => sentenceOn(best, own))

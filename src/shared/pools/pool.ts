@@ -2,11 +2,11 @@ import { cached } from '../basics/cache';
 import { asRun } from '../experiment/chargedWrites';
 import type { PooledTrials } from '../results/runs/run';
 import { plural } from '../basics/format';
-import { canonical, same } from '../basics/same';
+import { canonical } from '../basics/same';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { unusualStretchInWords } from '../experiment/stretching';
 import { defaultCapMs } from '../experiment/trialCap';
-import { beyondSetup, sameButTimeouts, setupKey, setupOf } from './setup';
+import { beyondSetup, setupKey, setupOf } from './setup';
 import { methodOf, taskOf } from './method';
 import type { Result } from './result';
 import { needsRepeat } from './superseded';
@@ -116,11 +116,6 @@ function capThatMatters({ experiment, summary }: Result): string[] {
 }
 
 export const isAlike = (a: Result, b: Result): boolean => groupOf(a) === groupOf(b);
-
-/** Whether two results are of the same cluster, apart from its timeouts and heartbeat. */
-export function competes({ experiment: a }: Result, { experiment: b }: Result): boolean {
-  return sameButTimeouts(setupOf(asRun(a)), setupOf(asRun(b))) && same(beyondSetup(a), beyondSetup(b));
-}
 
 function groupOf(result: Result): string {
   const { id, experiment } = result;

@@ -3,13 +3,15 @@ import type { ClusterSettings } from '../cluster/settings';
 import { medianOf } from '../delays/delayTail';
 import { predictedWrite } from '../experiment/chargedWrites';
 import { timeoutsOf } from '../predict/advice';
-import { measuredFigures, type JudgedRange, type RangesVerdict } from '../predict/measuredRanges';
+import { measuredFigures, type JudgedRange } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
+import { doubtOn } from '../predict/doubtfulTrials';
 import type { Forecast } from '../predict/forecast';
 import { USUAL_GOALS } from '../predict/goals';
 import { judgedByGoals } from '../predict/measuredGoals';
 import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
+import type { Verdict } from '../verdict/verdict';
 import { designKey, designOf } from './design';
 import { differencesOf } from './designNames';
 import { wayOf, type Pool } from './pool';
@@ -50,6 +52,8 @@ export interface RangeRow {
   /** Trials of earlier runs that a running row gains when it ends. */
   readonly earlierTrials?: number | undefined;
   readonly standing?: Standing | undefined;
+  /** Why the row's trials cannot be trusted, with a remedy. */
+  readonly doubt?: string | undefined;
   /** Whether the row meets all of the user's goals. Undefined if no verdict has judged it. */
   readonly meetsGoals?: boolean | undefined;
   readonly stability?: Stability | undefined;
@@ -108,6 +112,7 @@ export function rangeRows(
       way,
       settings,
       measured: pool,
+      doubt: pool === null ? undefined : doubtOn(pool),
     };
   });
 }
@@ -115,7 +120,6 @@ export function rangeRows(
 const SORTED_BY: readonly ((design: ClusterSettings) => number | boolean)[] = [
   ({ nodes }) => nodes,
   (design) => -medianOf(predictedWrite(design)),
-  ({ transport }) => transport !== 'tcp',
   ({ blockingWrites }) => blockingWrites !== true,
   ({ preVote }) => preVote,
   ({ checkQuorum }) => checkQuorum,
@@ -146,10 +150,11 @@ export function comparablePools(
 }
 
 export function judgedRange(
-  { id, experiment, summary }: Pick<Result, 'id' | 'experiment' | 'summary'>,
+  result: Pick<Result, 'id' | 'experiment' | 'summary'>,
   { risk, hardship, traits, remedy, isFragile, predictedP99Ms, forGoal }: Risks,
   goals = USUAL_GOALS,
 ): JudgedRange {
+  const { id, experiment, summary } = result;
   const range = {
     id,
     timeouts: timeoutsOf(experiment.cluster),
@@ -160,18 +165,25 @@ export function judgedRange(
     isFragile,
     predictedP99Ms,
     forGoal,
+    doubt: doubtOn(result),
     ...measuredFigures(summary),
   };
   return judgedByGoals(range, summary.splitVoteRate, experiment.cluster.nodes, goals);
 }
 
-export function standingIn(verdict: RangesVerdict | null, id: string): Standing | undefined {
-  const { best = [], losers = [] } = verdict ?? {};
-  return standingAmong(
-    best.map((range) => range.id),
-    losers.map(({ range }) => range.id),
-    id,
-  );
+/** Returns a row's marks in a verdict. One that is in doubt marks no row. */
+export function marksIn(
+  verdict: Verdict | null,
+  id: string,
+): Pick<RangeRow, 'standing' | 'isRecommended' | 'isConfirmed'> {
+  if (verdict === null || verdict.doubts.length > 0) return { isRecommended: false };
+  const [best, losers] = [verdict.best.map((range) => range.id), verdict.losers.map(({ range }) => range.id)];
+  const isRecommended = verdict.winner?.id === id;
+  return {
+    standing: standingAmong(best, losers, id),
+    isRecommended,
+    isConfirmed: isRecommended && verdict.reason.kind === 'confirmed',
+  };
 }
 
 export function standingAmong(

@@ -266,6 +266,8 @@ export interface AdviceBase {
 
 /** The parts of a recommendation's sentence, which a window sets in different sizes. */
 export interface TradeParts {
+  /** Set if the advice is to keep the current range, without a condition. */
+  readonly isPlainKeep?: boolean;
   /** The setting to use, such as "150–500 ms" or "Keep 150–300 ms". */
   readonly lead: string;
   /** A clause with the benefits and costs of that setting. */

@@ -8,6 +8,8 @@ import { narrowRangesWarning } from './addedDelay';
 interface Trials {
   readonly experiment: Experiment;
   readonly summary: RunSummary;
+  /** The run or the sweep's cell that holds the trials. Defaults to a run. */
+  readonly of?: { readonly runId: string } | { readonly cell: number };
 }
 
 /** Fraction of contaminated trials above which the split-vote rate may reflect the machine, not the settings. */
@@ -32,9 +34,14 @@ export function doubtsOnTrials(trials: Trials, shortfall: string | null = null):
   ].flatMap(({ brief, text }): Remark[] => (text === null ? [] : [{ level: 'warning', brief, text }]));
 }
 
-function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }: Trials): string | null {
+/** Returns the first reason to doubt a measurement. One that is merely worse than predicted is evidence, and has none. */
+export const doubtOn = (trials: Trials): string | undefined => doubtsOnTrials(trials)[0]?.text;
+
+function contamination({ summary, of }: Trials): string | null {
+  const { trials, clean, splitVoteRate, cleanOnly } = summary;
   // With a low rate, a few contaminated trials can hold all the split votes.
   const raisesRate = clean < trials && cleanOnly.splitVoteRate.high < splitVoteRate.low;
   if (trials < FEWEST_TRIALS || (trials - clean <= TOO_CONTAMINATED * trials && !raisesRate)) return null;
-  return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
+  const result = of !== undefined && 'cell' in of ? 'the sweep under Experiments' : 'the run under Runs';
+  return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete ${result} and measure again.`;
 }

@@ -1,17 +1,12 @@
 import type { GoalName, Timeouts } from './advice';
-import { TOLERANCE } from './agreement';
-import { withTraitsRuledOut, type Risks } from './stability';
-import type { WithoutTraits } from './unstatedTraits';
-import { preferredRange, SAME_P99, splitsClearlyLess } from '../results/rangeRule';
+import type { Risks } from './stability';
+import { SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 
-/**
- * This file holds the rule that names the best of several measured ranges (docs/live.md), for the Live screen, its
- * comparisons, sweeps and tables of ranges.
- */
+/** This file holds the steps by which measured ranges lose (docs/live.md). `reachVerdict` completes them. */
 
 /** An estimate with its 95% confidence interval. */
-interface Bounded {
+export interface Bounded {
   readonly value: number;
   readonly low: number;
   readonly high: number;
@@ -29,6 +24,8 @@ export interface JudgedRange extends Risks {
   /** The stated goals that the range misses. One on split votes counts until the trials show that it is met. */
   readonly missed?: readonly GoalName[];
   readonly downtimeGoalMs?: number | undefined;
+  /** Why the trials cannot be trusted, with a remedy. */
+  readonly doubt?: string | undefined;
 }
 
 export type Loss = NonNullable<Risks['risk']> | 'goal' | 'pause' | 'p99' | 'splits' | 'fragile';
@@ -109,10 +106,17 @@ export function isPredictedSlower(range: JudgedRange, rival: JudgedRange): boole
   return predictedMs > allowed * (rival.predictedP99Ms ?? Infinity) && !isRefuted;
 }
 
-/** Whether the 95% confidence interval (Newcombe) of the difference between two estimates lies above 0. */
-export function exceedsBeyondChance(a: Bounded, b: Bounded): boolean {
-  return a.value - b.value > Math.hypot(a.value - a.low, b.high - b.value);
+/** Returns a − b with its 95% confidence interval (Newcombe). */
+export function gapBetween(a: Bounded, b: Bounded): Bounded {
+  const value = a.value - b.value;
+  return {
+    value,
+    low: value - Math.hypot(a.value - a.low, b.high - b.value),
+    high: value + Math.hypot(a.high - a.value, b.value - b.low),
+  };
 }
+
+export const exceedsBeyondChance = (a: Bounded, b: Bounded): boolean => gapBetween(a, b).low > 0;
 
 /** Whether a rate is enough above another to change a range for. */
 function splitsMore({ splits: a }: JudgedRange, { splits: b }: JudgedRange): boolean {
@@ -197,51 +201,19 @@ export function judgeRanges<Range extends JudgedRange>(ranges: readonly Range[])
   return { best: left.filter(hasP99), losers };
 }
 
-/** Like `judgeRanges`, but returns null if fewer than two ranges can be judged. */
-export function bestMeasured<Range extends JudgedRange>(
-  ranges: readonly Range[],
-): RangesVerdict<Range> | null {
-  const verdict = judgeRanges(ranges);
-  return verdict.best.length + verdict.losers.length < 2 ? null : verdict;
-}
-
-/**
- * Returns the one range to recommend: of ranges that tie, the first that is `preferred`, or else the widest with nearly
- * the lowest p99, as a prediction would choose. A range that is predicted to be slower than another is passed over.
- */
-export function chosenRange<Range extends JudgedRange>(
-  { best }: RangesVerdict<Range>,
-  preferred: readonly (string | undefined)[] = [],
-): Range | undefined {
-  const [favourite] = preferred.flatMap((id) => best.filter((range) => range.id === id));
-  const quick = best.filter((range) => !best.some((rival) => isPredictedSlower(range, rival)));
-  const results = quick.map((range) => {
-    const { timeouts, p99, splits } = range;
-    return { range, widthMs: timeouts.maxMs - timeouts.minMs, p99Ms: p99.value, splitVotes: splits.value };
-  });
-  return favourite ?? preferredRange(results)?.range;
-}
-
-/** Returns the range that would be chosen if the user ruled out the unstated traits; null if they change nothing. */
-export function chosenWithoutTraits(
-  ranges: readonly JudgedRange[],
-  preferred: readonly (string | undefined)[] = [],
-): WithoutTraits | null {
-  const chosen = chosenRange(judgeRanges(withTraitsRuledOut(ranges)), preferred);
-  return chosen?.traits === undefined ? null : { ...chosen.timeouts, traits: chosen.traits };
-}
-
 /** Two tied ranges, of which one fails over faster and the other has fewer split votes beyond chance. */
-export interface Exchange {
+export interface Exchange<Range extends JudgedRange = JudgedRange> {
   /** The range with the shorter median, or with the p99 that is predicted to win. */
-  readonly fastest: JudgedRange;
-  readonly fewestSplits: JudgedRange;
+  readonly fastest: Range;
+  readonly fewestSplits: Range;
   /** Whether more trials are no remedy: no rates within the confidence intervals would name a best range. */
   readonly isTradeOff: boolean;
 }
 
 /** Returns the two ends of a tie, or null if there is no tie or neither end clearly gives anything up. */
-export function exchangeIn({ best }: RangesVerdict): Exchange | null {
+export function exchangeIn<Range extends JudgedRange>({
+  best,
+}: RangesVerdict<Range>): Exchange<Range> | null {
   const [fastest] = best.toSorted((a, b) => a.p50Ms - b.p50Ms);
   const [fewestSplits] = best.toSorted((a, b) => a.splits.value - b.splits.value);
   if (fastest === undefined || fewestSplits === undefined) return null;
@@ -255,26 +227,4 @@ export function exchangeIn({ best }: RangesVerdict): Exchange | null {
     splitsClearlyLess(fastest.splits.high, splits.low) &&
     p50Ms <= allowedMedianMs(fastest, fastest.splits.high / Math.max(splits.low, BEYOND_P99));
   return { fastest, fewestSplits, isTradeOff: !mayWin };
-}
-
-export const isTradeOff = (verdict: RangesVerdict | null): boolean =>
-  verdict !== null && exchangeIn(verdict)?.isTradeOff === true;
-
-/**
- * Returns the range against which a tie confirms the recommended one, or undefined if it does not. The recommended range
- * must be one end of the exchange, and no slower than predicted. More trials can only favour the end with fewer split
- * votes, so the faster end is confirmed only by a trade-off.
- *
- * @param predictedP50Ms the recommended range's predicted median downtime
- */
-export function confirmedAgainst(
-  verdict: RangesVerdict,
-  recommended: JudgedRange,
-  predictedP50Ms: number,
-): JudgedRange | undefined {
-  const exchange = exchangeIn(verdict);
-  if (exchange === null || recommended.p50Ms > (1 + TOLERANCE.downtime.share) * predictedP50Ms)
-    return undefined;
-  if (recommended === exchange.fewestSplits) return exchange.fastest;
-  return recommended === exchange.fastest && exchange.isTradeOff ? exchange.fewestSplits : undefined;
 }

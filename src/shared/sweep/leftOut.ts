@@ -1,8 +1,7 @@
 import { inSeries, rangeInWords } from '../basics/format';
-import { judgeRanges } from '../predict/measuredRanges';
 import { whyUnfit } from '../predict/stability';
 import { linesAlong, linesInWords } from './lines';
-import { judgedLines, preferredCells, rangeAxis, type JudgedCell } from './preferredCells';
+import { judgedLines, rangeAxis, type JudgedCell } from './preferredCells';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
 
@@ -19,11 +18,9 @@ export interface LeftOut extends JudgedCell {
 const MOST_NAMED = 3;
 
 export function leftOutCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): LeftOut[] {
-  const preferred = new Set(preferredCells(sweep, cells).map(({ cell }) => cell));
   const short = `starts below the current minimum of ${sweep.base.cluster.electionTimeoutMinMs} ms, and so survives only shorter pauses`;
-  return judgedLines(sweep, cells).flatMap(({ competing, tooShort }) => {
-    const best = competing.find(({ cell }) => preferred.has(cell));
-    const unfit = judgeRanges(competing).losers.flatMap(({ range, loss }) => {
+  return judgedLines(sweep, cells).flatMap(({ verdict: { winner: best, losers }, tooShort }) => {
+    const unfit = losers.flatMap(({ range, loss }) => {
       if (loss !== 'unstable' && loss !== 'unproven' && loss !== 'fragile') return [];
       return { ...range, why: whyUnfit(loss, range), isTempting: range.p99.value < (best?.p99.value ?? 0) };
     });

@@ -1,18 +1,15 @@
 import { same } from '../basics/same';
 import type { Experiment } from '../experiment/experiment';
-import {
-  chosenRange,
-  isPredictedSlower,
-  judgeRanges,
-  measuredFigures,
-  type JudgedRange,
-} from '../predict/measuredRanges';
-import { timeoutsOf, type Timeouts } from '../predict/advice';
-import { whyAllUnstable, withTraitsRuledOut } from '../predict/stability';
+import { timeoutsOf } from '../predict/advice';
+import { doubtOn } from '../predict/doubtfulTrials';
+import { measuredFigures, type JudgedRange } from '../predict/measuredRanges';
+import { whyAllUnstable } from '../predict/stability';
 import { traitsNamedBy, withoutTraitsInWords } from '../predict/unstatedTraits';
-import { isNarrow, isWorthChanging, SAME_P99, WORSE_P99 } from '../results/rangeRule';
+import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';
 import { inSentence } from '../settings/setting';
 import type { SettingId } from '../settings/settings';
+import { isWorthIt, reachVerdict, trustedWinner, widestQuick, type Verdict } from '../verdict/verdict';
+import { NONE_RECOMMENDED, verdictInWords } from '../verdict/verdictWords';
 import { cellExperiments } from './grid';
 import { linesAlong, linesInWords } from './lines';
 import { metricsOf } from './readings';
@@ -48,8 +45,7 @@ export function rangeAxis(sweep: Sweep): number | null {
 
 /** Returns the best range's cell for each combination of the other axes' values that has one. */
 export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): PreferredCell[] {
-  const base = timeoutsOf(sweep.base.cluster);
-  return competingCells(sweep, cells).flatMap((line) => preferredAmong(line, base) ?? []);
+  return judgedLines(sweep, cells).flatMap((line) => preferredIn(line) ?? []);
 }
 
 /**
@@ -63,6 +59,8 @@ export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[
 interface JudgedLine {
   readonly competing: JudgedCell[];
   readonly tooShort: JudgedCell[];
+  /** The verdict on the competing cells, in which the base's range stands for the current one. */
+  readonly verdict: Verdict<JudgedCell>;
 }
 
 export function judgedLines(sweep: Sweep, cells: readonly (SweepCell | null)[]): JudgedLine[] {
@@ -78,55 +76,40 @@ export function judgedLines(sweep: Sweep, cells: readonly (SweepCell | null)[]):
     });
     const hasBase = line.some(({ timeouts, isFragile }) => timeouts.minMs === baseMinMs && !isFragile);
     const tooShort = line.filter(({ timeouts }) => hasBase && timeouts.minMs < baseMinMs);
-    return { competing: line.filter((cell) => !tooShort.includes(cell)), tooShort };
+    const competing = line.filter((cell) => !tooShort.includes(cell));
+    const recommended = competing.find(({ cell }) => cells[cell]?.advised !== undefined);
+    const verdict = reachVerdict(competing, {
+      currentId: competing.find(({ timeouts }) => same(timeouts, timeoutsOf(base.cluster)))?.id,
+      recommendedId: recommended?.id,
+      recommendedP50Ms: recommended && cells[recommended.cell]?.advised?.p50Ms,
+    });
+    return { competing, tooShort, verdict };
   });
 }
 
-/**
- * Whether a range that ties with the current one is worth changing to, as a prediction would judge. A tie's longer p99
- * is put down to chance, unless it is predicted too.
- *
- * @param bound `low` gives the rival the benefit of its confidence intervals
- */
-function isWorthIt(current: JudgedRange, rival: JudgedRange, bound: 'value' | 'low'): boolean {
-  if (isPredictedSlower(rival, current)) return false;
-  return isWorthChanging(
-    { p99Ms: current.p99.value, splitVotes: current.splits.value },
-    { p99Ms: Math.min(current.p99.value, rival.p99[bound]), splitVotes: rival.splits[bound] },
-  );
-}
-
-/**
- * Of ranges that tie, returns the widest with nearly the lowest p99. The base's range is kept if it is among them and
- * the widest is not clearly better.
- *
- * @param base the range of the sweep's base, which stands for the current one
- */
-function preferredAmong(line: readonly JudgedCell[], base: Timeouts): PreferredCell | null {
-  const verdict = judgeRanges(line);
-  const widest = chosenRange(verdict);
-  if (widest === undefined) return null;
-  const current = verdict.best.find(({ timeouts }) => same(timeouts, base));
-  const isKept = current !== undefined && current !== widest && !isWorthIt(current, widest, 'value');
-  const chosen = isKept ? current : widest;
+function preferredIn({ competing: line, verdict }: JudgedLine): PreferredCell | null {
+  const [chosen, widest] = [trustedWinner(verdict), widestQuick(verdict.best)];
+  if (chosen === undefined || widest === undefined) return null;
   const { minMs, maxMs } = chosen.timeouts;
   const rivals = line.filter(
     (other) => other.timeouts.minMs === minMs && !other.isFragile && other !== chosen,
   );
   const wider = rivals.filter(({ timeouts }) => timeouts.maxMs > maxMs);
   const lowestMs = Math.min(...[chosen, ...rivals].map(({ p99 }) => p99.value));
-  const isCertain = isKept
-    ? !isWorthIt(chosen, widest, 'low')
-    : (verdict.best.length === 1 && rivals.length > 0 && rivals.every(({ p99 }) => p99.value < Infinity)) ||
-      (chosen.p99.high <= WORSE_P99 * lowestMs && wider.every(({ p99 }) => p99.low > SAME_P99 * lowestMs));
+  const isCertain =
+    chosen !== widest
+      ? !isWorthIt(chosen, widest, 'low')
+      : (verdict.best.length === 1 && rivals.length > 0 && rivals.every(({ p99 }) => p99.value < Infinity)) ||
+        (chosen.p99.high <= WORSE_P99 * lowestMs && wider.every(({ p99 }) => p99.low > SAME_P99 * lowestMs));
   return { cell: chosen.cell, minMs, maxMs, isCertain, isWidest: wider.length === 0 };
 }
 
-function judged({ cell, summary, stability }: SweepCell, { cluster }: Experiment): JudgedCell {
+function judged({ cell, summary, stability }: SweepCell, experiment: Experiment): JudgedCell {
   return {
     id: String(cell),
     cell,
-    timeouts: timeoutsOf(cluster),
+    timeouts: timeoutsOf(experiment.cluster),
+    doubt: doubtOn({ experiment, summary, of: { cell } }),
     ...(stability ?? { risk: null, isFragile: false }),
     ...measuredFigures(summary),
   };
@@ -134,16 +117,21 @@ function judged({ cell, summary, stability }: SweepCell, { cluster }: Experiment
 
 /** Returns the sentence on the longest range that would be preferred without the unstated traits, if they matter. */
 function unstatedInWords(sweep: Sweep, cells: readonly (SweepCell | null)[]): string[] {
-  const base = timeoutsOf(sweep.base.cluster);
-  const passedOver = competingCells(sweep, cells).flatMap((line) => {
-    const preferred = preferredAmong(withTraitsRuledOut(line), base);
-    return line.filter(({ cell, traits }) => cell === preferred?.cell && traits !== undefined);
-  });
-  const longest = passedOver
-    .map(({ timeouts }) => timeouts)
-    .sort((a, b) => a.minMs - b.minMs || a.maxMs - b.maxMs)
-    .at(-1);
+  const passedOver = judgedLines(sweep, cells).flatMap(
+    ({ verdict }) => verdict.conditions.withoutTraits ?? [],
+  );
+  const longest = passedOver.toSorted((a, b) => a.minMs - b.minMs || a.maxMs - b.maxMs).at(-1);
   return longest ? [withoutTraitsInWords({ ...longest, traits: traitsNamedBy(passedOver) }, null)] : [];
+}
+
+/** Returns the lines whose verdict is in doubt, with the words of the first; '' if there is none. */
+function linesInDoubt(sweep: Sweep, cells: readonly (SweepCell | null)[]) {
+  const lines = judgedLines(sweep, cells).filter(({ verdict }) => verdict.doubts.length > 0);
+  const words = lines[0] && verdictInWords(lines[0].verdict);
+  return {
+    doubted: lines.flatMap(({ competing }) => competing),
+    why: words === undefined ? '' : `${words.headline}. ${words.why}`,
+  };
 }
 
 /**
@@ -160,13 +148,17 @@ export function gapsInWords(sweep: Sweep, cells: readonly (SweepCell | null)[]):
   const unstable = competingCells(sweep, cells)
     .filter((line) => whyAllUnstable(line) !== null)
     .flat();
-  const isUnstable = (line: readonly number[]): boolean => unstable.some(({ cell }) => line.includes(cell));
+  const { doubted, why } = linesInDoubt(sweep, cells);
+  const gapsWith = (some: readonly JudgedCell[]) =>
+    gaps.filter((line) => some.some(({ cell }) => line.includes(cell)));
+  const explained = gapsWith([...unstable, ...doubted]);
   const sentence = (lines: typeof gaps, end: string): string[] =>
-    lines.length === 0 ? [] : [`No range is recommended${linesInWords(sweep.axes, along, lines)}${end}`];
+    lines.length === 0 ? [] : [`${NONE_RECOMMENDED}${linesInWords(sweep.axes, along, lines)}${end}`];
   return [
-    ...sentence(gaps.filter(isUnstable), `: ${whyAllUnstable(unstable) ?? ''}`),
+    ...sentence(gapsWith(unstable), `: ${whyAllUnstable(unstable) ?? ''}`),
+    ...sentence(gapsWith(doubted), `: ${why}`),
     ...sentence(
-      gaps.filter((line) => !isUnstable(line)),
+      gaps.filter((line) => !explained.includes(line)),
       '.',
     ),
     ...unstatedInWords(sweep, cells),
@@ -178,6 +170,8 @@ export function whyNonePreferred(sweep: Sweep, cells: readonly (SweepCell | null
   const along = rangeAxis(sweep);
   const unused = along === null ? null : unusedAxisInWords(sweep, along);
   if (unused !== null) return inSentence(unused);
+  const { why } = linesInDoubt(sweep, cells);
+  if (why !== '') return why;
   const tried = competingCells(sweep, cells)
     .flat()
     .filter(({ cell }) => cells[cell]?.stability !== undefined);

@@ -20,6 +20,8 @@ export interface SweepCell {
   readonly summary: RunSummary;
   /** The calculated stability of the cell's range. Undefined if the cell has no trials. */
   readonly stability?: Stability & Risks;
+  /** Set if Live recommends this cell's range in place of the base's, with the predicted median downtime. */
+  readonly advised?: { readonly p50Ms: number | null };
   readonly problem: string | null;
 }
 

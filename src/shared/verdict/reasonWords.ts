@@ -1,137 +1,32 @@
-import { duration, inSeries, percent, plural, rangeInWords, threeDigits } from '../basics/format';
+import { duration, inSeries, percent, threeDigits } from '../basics/format';
 import { failureCasesInWords } from '../predict/failureCase';
-import { leaderInWords, settingInWords } from '../predict/adviceFigures';
+import { leaderInWords } from '../predict/adviceFigures';
 import {
   exceedsBeyondChance,
-  exchangeIn,
   isPredictedSlower,
   meetsDowntimeGoal,
   type Exchange,
   type JudgedRange,
   type Loser,
-  type RangesVerdict,
 } from '../predict/measuredRanges';
 import { whyUnfit } from '../predict/stability';
 import { SAME_P99 } from '../results/rangeRule';
 
-export interface VerdictWords {
-  /** The result, without a full stop. */
-  readonly headline: string;
-  readonly why: string;
-}
+/** This file words the reasons of a verdict on measured ranges. */
 
-/** A verdict's range to use, and the ranges that the user would compare it with. */
-export interface VerdictSubjects {
+export interface Context {
+  /** The range to use. */
   readonly chosen: JudgedRange;
-  /** The id of the current range, if it is measured. */
-  readonly currentId: string | undefined;
-  /** The id of the range that the prediction recommends, if it is measured. */
-  readonly recommendedId?: string | undefined;
-  /** Returns the phrases that tell a range's design from the others. Defaults to none. */
-  readonly differencesOf?: (range: JudgedRange) => readonly string[];
-  /** The range that ties with `chosen`, if that tie confirms the recommendation. See `confirmedAgainst`. */
-  readonly confirmedAgainst?: JudgedRange | undefined;
-  /** Returns a range's predicted p99 downtime on a bad day, ms, if the table beside the verdict shows one. */
-  readonly badDayMsOf?: (range: JudgedRange) => number | undefined;
-}
-
-interface Context extends VerdictSubjects {
   readonly nameOf: (range: JudgedRange) => string;
+  /** Returns a range's predicted p99 downtime on a bad day, ms, if the table beside the verdict shows one. */
+  readonly badDayMsOf?: ((range: JudgedRange) => number | undefined) | undefined;
 }
 
-/** Names a design in a sentence: "150–300 ms with PreVote". */
-export function designInWords(range: string, differences: readonly string[]): string {
-  if (differences.length === 0) return range;
-  const lacking = differences.flatMap((phrase) => /^no (.*)/.exec(phrase)?.[1] ?? []);
-  return lacking.length === differences.length
-    ? `${range} without ${inSeries(lacking, 'or')}`
-    : `${range} with ${inSeries(differences)}`;
-}
+/** Joins the sentences that are there. */
+export const sentences = (...all: readonly (string | false | undefined)[]): string =>
+  all.filter(Boolean).join(' ');
 
-/** Returns a function that names a range by its timeouts and design, and by its heartbeat too if another has that name. */
-function namesIn(
-  { best, losers }: RangesVerdict,
-  differencesOf: VerdictSubjects['differencesOf'] = () => [],
-): Context['nameOf'] {
-  const all = [...best, ...losers.map(({ range }) => range)];
-  const named = (range: JudgedRange, inWords: typeof settingInWords = rangeInWords): string =>
-    designInWords(inWords(range.timeouts), differencesOf(range));
-  return (range) => {
-    const isAmbiguous = all.filter((one) => named(one) === named(range)).length > 1;
-    return isAmbiguous ? named(range, settingInWords) : named(range);
-  };
-}
-
-/** Says why each range loses, for a verdict whose last ranges were fragile. */
-export function whyNoneIsLeft(
-  verdict: RangesVerdict,
-  differencesOf?: VerdictSubjects['differencesOf'],
-): string {
-  const nameOf = namesIn(verdict, differencesOf);
-  return sentences(
-    ...verdict.losers.map((lost) => whyLost(lost, { chosen: lost.range, nameOf })),
-    'Try a range whose maximum is twice its minimum.',
-  );
-}
-
-/** Words a verdict. A figure that seems to speak against it is named as a cost, or as within chance. */
-export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
-  const context = { ...subjects, nameOf: namesIn(verdict, subjects.differencesOf) };
-  const { headline, why } = standingInWords(verdict, context);
-  const subject = verdict.best.length === 1 ? 'It' : context.nameOf(context.chosen);
-  return { headline, why: sentences(onDowntimeGoal(context.chosen, subject), why) };
-}
-
-function standingInWords(verdict: RangesVerdict, context: Context): VerdictWords {
-  const { best, losers } = verdict;
-  const { chosen, currentId, recommendedId, nameOf } = context;
-  const lostAt = (id: string | undefined) => losers.find(({ range }) => range.id === id);
-  const lostCurrent = lostAt(currentId);
-  // A loser with the fewest split votes looks like the winner, so its loss is always explained.
-  const tempting = losers.find(({ range }) =>
-    best.every(({ splits }) => exceedsBeyondChance(splits, range.splits)),
-  );
-  const explainedBeside = (lost: Loser | undefined) =>
-    tempting !== lost && tempting && whyLost(tempting, context);
-
-  const tied = best.filter((range) => range !== chosen);
-  const [other] = tied;
-  if (other === undefined) {
-    const lost = lostCurrent ?? lostAt(recommendedId) ?? losers.at(-1);
-    return {
-      headline: `${nameOf(chosen)} is best`,
-      why: sentences(lost && whyBest(lost, context), explainedBeside(lost)),
-    };
-  }
-
-  if (context.confirmedAgainst !== undefined)
-    return {
-      headline: `${nameOf(chosen)} is confirmed`,
-      why: sentences(
-        whyConfirmed(context.confirmedAgainst, context),
-        lostCurrent && whyLost(lostCurrent, context),
-      ),
-    };
-
-  const exchange = exchangeIn(verdict);
-  const keeping = chosen.id === currentId ? 'keeping ' : '';
-  const noun = best.some((range) => context.differencesOf?.(range).length) ? 'design' : 'range';
-  const rivals = tied.length === 1 ? nameOf(other) : plural(tied.length, noun);
-  const undecided = exchange === null ? `${nameOf(chosen)} ties with ${rivals}` : 'No clear best yet';
-  return {
-    headline: exchange?.isTradeOff ? `A trade-off between ${plural(best.length, noun)}` : undecided,
-    why: sentences(
-      exchange === null ? whyAlike(best) : exchangeInWords(exchange, best, context),
-      lostCurrent && whyLost(lostCurrent, context),
-      explainedBeside(lostCurrent),
-      chosen.id === recommendedId && `The prediction favours ${keeping}${nameOf(chosen)}.`,
-    ),
-  };
-}
-
-const sentences = (...all: readonly (string | false | undefined)[]): string => all.filter(Boolean).join(' ');
-
-function whyBest(lost: Loser, context: Context): string {
+export function whyBest(lost: Loser, context: Context): string {
   const { chosen, nameOf } = context;
   const { range } = lost;
   if (lost.loss === 'pause') return whyLost(lost, context);
@@ -149,7 +44,7 @@ function whyBest(lost: Loser, context: Context): string {
   );
 }
 
-function whyConfirmed(rival: JudgedRange, context: Context): string {
+export function whyConfirmed(rival: JudgedRange, context: Context): string {
   const { chosen, nameOf } = context;
   const shorterMs = Math.round(rival.p50Ms) - Math.round(chosen.p50Ms);
   const gain =
@@ -202,7 +97,10 @@ function tailInWords(other: JudgedRange, { chosen, badDayMsOf }: Context): strin
   );
 }
 
-function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Pick<Context, 'chosen' | 'nameOf'>): string {
+export function whyLost(
+  { range, loss, to }: Loser,
+  { chosen, nameOf }: Pick<Context, 'chosen' | 'nameOf'>,
+): string {
   const rival = to.includes(chosen) ? chosen : (to[0] ?? chosen);
   const than = rival === chosen ? '' : ` than ${nameOf(rival)}`;
   const name = nameOf(range);
@@ -258,13 +156,13 @@ export function onDowntimeGoal(range: JudgedRange, name: string): string {
   );
 }
 
-function whyAlike(tied: readonly JudgedRange[]): string {
+export function whyAlike(tied: readonly JudgedRange[]): string {
   return differIn('splits', tied) || differIn('p99', tied)
     ? 'Their split votes and p99s differ too little to decide yet.'
     : 'Their split votes and p99s do not differ beyond chance. More trials may decide.';
 }
 
-function exchangeInWords(
+export function exchangeInWords(
   { fastest, fewestSplits, isTradeOff }: Exchange,
   tied: readonly JudgedRange[],
   { nameOf, badDayMsOf }: Context,

@@ -15,7 +15,7 @@ const names = () =>
 /** A prediction that keeps the current range. */
 function keeping(request) {
   const advice = fakeRecommendation(request);
-  const tradeParts = { lead: 'Keep 150–300 ms', effect: 'it is good', proviso: '' };
+  const tradeParts = { lead: 'Keep 150–300 ms', effect: 'it is good', proviso: '', isPlainKeep: true };
   return Promise.resolve({ ...advice, recommended: advice.current, tradeParts });
 }
 

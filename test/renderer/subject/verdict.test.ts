@@ -6,7 +6,7 @@ import { comparisonOf, offerOf } from '../../../src/renderer/state/subject/offer
 import { rangeColours } from '../../../src/renderer/state/subject/rangeColours';
 import { tableRows } from '../../../src/renderer/state/subject/tableRows';
 import { judge, type Evidence } from '../../../src/renderer/state/subject/verdict';
-import { verdictInWords } from '../../../src/shared/verdict/reasonWords';
+import { verdictInWords } from '../../../src/shared/verdict/verdictWords';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { poolsOf } from '../../../src/shared/pools/pool';
 import { describeCluster } from '../../../src/shared/predict/description';
@@ -89,7 +89,10 @@ it('a tie that confirms the recommended range leads to that range instead of mor
     { ...calm, summary: { ...calm.summary, downtimeMs: { ...calm.summary.downtimeMs, p50: 262 } } },
   ];
   const predicting = (recommendedP50Ms) => judge({ ...evidenceOf(runs), recommendedP50Ms });
-  expect(predicting(260)).toMatchObject({ step: 'use', confirmedAgainst: { id: usual.runId } });
+  expect(predicting(260)).toMatchObject({
+    step: 'use',
+    verdict: { reason: { kind: 'confirmed', against: { id: usual.runId } } },
+  });
   const content = {
     current: upTo(300),
     pools: poolsFrom(runs),
@@ -98,7 +101,7 @@ it('a tie that confirms the recommended range leads to that range instead of mor
     judgement: predicting(260),
   };
   expect(tableRows(content).map(({ isConfirmed }) => isConfirmed)).toEqual([false, true]);
-  expect(predicting(233)).toMatchObject({ step: 'measureMore', confirmedAgainst: undefined });
+  expect(predicting(233)).toMatchObject({ step: 'measureMore', verdict: { reason: { kind: 'undecided' } } });
 });
 
 it.each([
@@ -172,7 +175,7 @@ it('a range with fewer split votes and a p99 that is predicted to lose is one en
   const known = { ...evidence, recommendation: null, recommended: null };
   expect(judge(known).verdict?.best).toHaveLength(1);
   const verdict = judge({ ...known, forecastOf }).verdict!;
-  expect(verdictInWords(verdict, { ...verdict, currentId: verdict.chosen.id })).toEqual({
+  expect(verdictInWords(verdict)).toEqual({
     headline: 'A trade-off between 2 ranges',
     why: 'Take 150–300 ms for a shorter p99 (predicted: 472 ms against 509 ms), or 150–600 ms for fewer split votes.',
   });

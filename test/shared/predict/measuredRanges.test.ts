@@ -2,17 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { USUAL_GOALS } from '../../../src/shared/predict/goals';
 import { proportionOf, wilson } from '../../../src/shared/basics/proportion';
 import { seededRandom } from '../../../src/node/random';
-import {
-  bestMeasured,
-  chosenRange,
-  confirmedAgainst,
-  isP99Uncertain,
-  judgeRanges,
-  measuredFigures,
-} from '../../../src/shared/predict/measuredRanges';
+import { isP99Uncertain, judgeRanges, measuredFigures } from '../../../src/shared/predict/measuredRanges';
 import { judgedByGoals, meetsGoals } from '../../../src/shared/predict/measuredGoals';
 import type { Stability } from '../../../src/shared/predict/stability';
-import { verdictInWords } from '../../../src/shared/verdict/reasonWords';
+import { isContested, reachVerdict, trustedWinner } from '../../../src/shared/verdict/verdict';
+import { verdictInWords } from '../../../src/shared/verdict/verdictWords';
 
 /** The interval of the p99 is ±6% at 1,000 trials. */
 function range(
@@ -52,12 +46,13 @@ function range(
 }
 const usual = range(150, 300, 0.058, 460);
 const wider = range(150, 500, 0.012, 455);
-const bestOf = (ranges) => bestMeasured(ranges)?.best.map(({ id }) => id);
+function bestOf(ranges) {
+  const verdict = reachVerdict(ranges);
+  return isContested(verdict) ? verdict.best.map(({ id }) => id) : undefined;
+}
 function words(ranges, current = usual, recommended = wider, badDays = {}) {
-  const verdict = bestMeasured(ranges)!;
-  const chosen = chosenRange(verdict, [recommended.id, current.id])!;
-  const subjects = { chosen, currentId: current.id, recommendedId: recommended.id };
-  const { headline, why } = verdictInWords(verdict, { ...subjects, badDayMsOf: ({ id }) => badDays[id] });
+  const verdict = reachVerdict(ranges, { currentId: current.id, recommendedId: recommended.id });
+  const { headline, why } = verdictInWords(verdict, { badDayMsOf: ({ id }) => badDays[id] });
   return `${headline}. ${why}`;
 }
 
@@ -144,12 +139,8 @@ it('a win over a range that fails without a site gives the reason and the cost i
 describe('a trade-off', () => {
   const [quick, calm] = [range(150, 300, 0.2, 800), range(150, 450, 0.11, 780, { p50: 272 })];
   function verdictOn(recommended, predictedP50Ms) {
-    const verdict = bestMeasured([quick, calm]);
-    const subjects = { chosen: recommended, currentId: quick.id, recommendedId: recommended.id };
-    return verdictInWords(verdict, {
-      ...subjects,
-      confirmedAgainst: confirmedAgainst(verdict, recommended, predictedP50Ms),
-    });
+    const subjects = { currentId: quick.id, recommendedId: recommended.id, recommendedP50Ms: predictedP50Ms };
+    return verdictInWords(reachVerdict([quick, calm], subjects));
   }
 
   it('confirms the recommended range at its predicted cost', () => {
@@ -167,15 +158,67 @@ describe('a trade-off', () => {
   });
 });
 
-it('of ranges that tie, the preferred one is recommended, or else the widest with nearly the lowest p99', () => {
-  const verdict = bestMeasured([usual, range(150, 450, 0.015, 450), wider, range(150, 550, 0.01, 490)])!;
-  expect(chosenRange(verdict, ['150-300'])!.id).toBe('150-500');
-  expect(chosenRange(verdict, ['150-300', '150-550'])!.id).toBe('150-550');
+describe('a tie', () => {
+  const ranges = [usual, range(150, 450, 0.015, 450), wider, range(150, 550, 0.01, 490)];
+
+  it.each([
+    ['the recommended range', { currentId: '150-450', recommendedId: '150-550' }, '150-550'],
+    [
+      'the current range, if the recommended one loses',
+      { currentId: '150-450', recommendedId: '150-300' },
+      '150-450',
+    ],
+    ['the widest with nearly the lowest p99, if the current one loses', { currentId: '150-300' }, '150-500'],
+  ])('goes to %s', (_, subjects, id) => {
+    expect(reachVerdict(ranges, subjects).winner.id).toBe(id);
+  });
+
+  it('does not keep the current range if the widest is worth changing to', () => {
+    const few = { trials: 100 };
+    const verdict = reachVerdict([range(150, 300, 0.06, 460, few), range(150, 500, 0.02, 455, few)], {
+      currentId: '150-300',
+    });
+    expect(verdict).toMatchObject({ reason: { kind: 'alike' }, winner: { id: '150-500' } });
+  });
+});
+
+describe('a doubt', () => {
+  const doubted = (one) => ({ ...one, doubt: 'The machine was busy.' });
+
+  it('takes the place of the figures, and leaves no range to apply', () => {
+    const ranges = [usual, wider].map(doubted);
+    expect(words(ranges)).toBe(
+      '150–500 ms is best, but in doubt. 150–500 ms: The machine was busy. 150–300 ms is in doubt too.',
+    );
+    expect(trustedWinner(reachVerdict(ranges))).toBeUndefined();
+  });
+
+  it.each([
+    ['counts for a range that lost by its trials alone', usual, {}, true],
+    ['does not count for a fragile range', range(150, 160, 0.8, 2000), {}, false],
+    ['counts for a fragile range that is in use', range(150, 160, 0.8, 2000), { currentId: '150-160' }, true],
+    [
+      'does not count for an unstable range',
+      range(12, 24, 0.8, 2000, { risk: 'unstable' }),
+      { currentId: '12-24' },
+      false,
+    ],
+    [
+      'does not count for a range that is predicted to be slower',
+      range(150, 950, 0.002, 729, { predictedP99Ms: 730 }),
+      {},
+      false,
+    ],
+  ])('%s', (_, loser, subjects, counts) => {
+    const verdict = reachVerdict([doubted(loser), { ...wider, predictedP99Ms: 455 }], subjects);
+    expect(verdict.winner.id).toBe(wider.id);
+    expect(verdict.doubts.length > 0).toBe(counts);
+  });
 });
 
 it('there is no verdict without two ranges that can be judged', () => {
-  expect(bestMeasured([wider])).toBeNull();
-  expect(bestMeasured([wider, range(150, 300, 0.05, 460, { trials: 20 })])).toBeNull();
+  expect(bestOf([wider])).toBeUndefined();
+  expect(bestOf([wider, range(150, 300, 0.05, 460, { trials: 20 })])).toBeUndefined();
 });
 
 it('a range whose trials all hit the time cap loses', () => {
@@ -346,8 +389,7 @@ describe('with a downtime goal of 1000 ms', () => {
 
   it('the verdict says how the best range stands against it', () => {
     const whyOf = (ranges) => {
-      const verdict = bestMeasured(ranges);
-      return verdictInWords(verdict, { chosen: chosenRange(verdict), currentId: slow.id }).why;
+      return verdictInWords(reachVerdict(ranges, { currentId: slow.id })).why;
     };
     expect(whyOf([slow, lowered])).toMatch(
       /^It meets your goal of 1000 ms, with a p99 of 950 ms\. 1000–2000 ms misses it, with a p99 of 1890 ms\./,
@@ -365,8 +407,8 @@ describe('with a downtime goal of 1000 ms', () => {
 
   it('a loser is not blamed for a goal that the best range misses too', () => {
     const goals = { ...USUAL_GOALS, p99DowntimeMs: 1000, heartbeatsPerSecond: 10 };
-    const verdict = bestMeasured([slow, lowered].map((one) => judgedByGoals(one, wilson(0, 1), 5, goals)));
-    const { why } = verdictInWords(verdict, { chosen: chosenRange(verdict), currentId: slow.id });
+    const ranges = [slow, lowered].map((one) => judgedByGoals(one, wilson(0, 1), 5, goals));
+    const { why } = verdictInWords(reachVerdict(ranges, { currentId: slow.id }));
     expect(why).toContain('1000–2000 ms misses it, with a p99 of 1890 ms.');
   });
 });

@@ -134,7 +134,7 @@ function trade(finding: Finding): TradeParts {
     const proviso = Number.isFinite(finding.goal.p99DowntimeMs)
       ? ''
       : 'Shorter minimums were not tried: they let briefer pauses depose the leader.';
-    return { lead: `Keep ${rangeInWords(current)}`, effect: whyKept(finding), proviso };
+    return { lead: `Keep ${rangeInWords(current)}`, effect: whyKept(finding), proviso, isPlainKeep: true };
   }
   if (recommended.minMs < current.minMs && finding.goal.p99DowntimeMs < Infinity)
     return { lead: changeInWords(current, recommended), effect: effectOfLowering(finding), proviso: '' };
@@ -175,6 +175,7 @@ function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoic
     lead: `Keep ${rangeInWords(current)}${better === null ? '' : ' if latency is constant'}`,
     effect: `${better === null ? 'at a constant latency it' : 'it then'} splits ${splitVotesInWords(current.outlook)} of elections`,
     proviso: `With ${JITTER} it splits ${splitVotesInWords(rate)}, ${advice}.`,
+    isPlainKeep: better === null,
   };
 }
 

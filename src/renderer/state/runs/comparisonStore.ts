@@ -2,7 +2,8 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import { same } from '../../../shared/basics/same';
-import type { Comparison, ComparisonRequest } from '../../../shared/results/runs/comparison';
+import type { JudgedComparison } from '../../../shared/contract/calls';
+import type { Comparison } from '../../../shared/results/runs/comparison';
 import { nameBesideLabel } from '../../../shared/results/runs/title';
 import { winsOf } from '../../../shared/results/wins';
 import { leftOutInWords } from '../../../shared/pools/pool';
@@ -11,7 +12,8 @@ import type { RunInfo } from '../../../shared/results/runs/run';
 import { keepLoaded } from '../../basics/keepLoaded';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
-import { standingAmong, type RangeRow, type Standing } from '../../../shared/pools/rangeRows';
+import { standingAmong, type RangeRow } from '../../../shared/pools/rangeRows';
+import { useMeasurementStore } from '../measurement/measurementStore';
 import { useResultsStore } from '../subject/resultsStore';
 import { useRunsStore } from './runsStore';
 
@@ -19,11 +21,12 @@ export const useComparisonStore = defineStore('comparison', () => {
   const lab = useLabStore();
   const runs = useRunsStore();
   const results = useResultsStore();
+  const measurement = useMeasurementStore();
   const baseline = ref('');
-  const trials = ref<ComparisonRequest['trials']>('all');
+  const trials = ref<JudgedComparison['trials']>('all');
   const comparison = shallowRef<Comparison | null>(null);
   /** The request that `comparison` answers. */
-  const answered = shallowRef<ComparisonRequest | null>(null);
+  const answered = shallowRef<JudgedComparison | null>(null);
   const problem = shallowRef<string | null>(null);
 
   const described = shallowRef<{
@@ -49,13 +52,13 @@ export const useComparisonStore = defineStore('comparison', () => {
     const found = results.pooled(newestFirst(runResults(infos.value ?? [], lab.hello?.machine)));
     return found.filter(({ ids }) => ids.length > 1 && ids.length < chosen.length);
   });
-  const request = computed<ComparisonRequest | null>((last) => {
+  const request = computed<JudgedComparison | null>((last) => {
     if (runs.compared === null || infos.value === null) return null;
     const firstOf = (runId: string) => pools.value.find(({ ids }) => ids.includes(runId))?.id ?? runId;
     const runIds = [...new Set(runs.compared.map(firstOf))];
     const pooled = pools.value.map(({ independent }) => independent.map(({ id }) => id));
     const chosen = runIds.includes(baseline.value) ? baseline.value : (runIds[0] ?? '');
-    return share(last, { runIds, baseline: chosen, trials: trials.value, pooled });
+    return share(last, { runIds, baseline: chosen, trials: trials.value, pooled, goals: measurement.goals });
   });
 
   watch(
@@ -82,41 +85,42 @@ export const useComparisonStore = defineStore('comparison', () => {
     { immediate: true },
   );
 
-  function standingOf(runId: string): Standing | undefined {
-    const { best = [], losers = [] } = comparison.value?.ranges ?? {};
-    return standingAmong(best, losers, runId);
-  }
-
   const rows = computed(() =>
-    (comparison.value?.runs ?? []).flatMap(({ runId, label, runIds, downtimeMs, ...counts }): RangeRow[] => {
-      const info = infos.value?.find((run) => run.runId === runId);
-      if (info === undefined) return [];
-      const detail = [
-        nameBesideLabel({ ...info, label }),
-        runIds.length > 1 && `${runIds.length} equal runs pooled`,
-        answered.value?.trials === 'clean' && 'clean trials only',
-        ...pools.value.filter(({ id }) => id === runId).flatMap(leftOutInWords),
-      ];
-      const { p50, p99 } = downtimeMs;
-      const summary = {
-        ...counts,
-        downtimeMs: { p50: p50.value, p99: p99.value },
-        downtimeIntervals: downtimeMs,
-        wins: winsOf(counts.winners),
-      };
-      const parts = runIds.map((id) => ({ id, of: { runId: id } }));
-      const measured = { ...info, of: { runId }, summary, parts };
-      return [
-        {
-          id: runId,
-          label,
-          detail: detail.filter(Boolean).join('; '),
-          measured,
-          standing: standingOf(runId),
-          isUnstable: comparison.value?.ranges?.unstable.includes(runId),
-        },
-      ];
-    }),
+    (comparison.value?.runs ?? []).flatMap(
+      ({ runId, label, runIds, downtimeMs, doubt, ...counts }): RangeRow[] => {
+        const info = infos.value?.find((run) => run.runId === runId);
+        if (info === undefined) return [];
+        const detail = [
+          nameBesideLabel({ ...info, label }),
+          runIds.length > 1 && `${runIds.length} equal runs pooled`,
+          answered.value?.trials === 'clean' && 'clean trials only',
+          ...pools.value.filter(({ id }) => id === runId).flatMap(leftOutInWords),
+        ];
+        const { p50, p99 } = downtimeMs;
+        const summary = {
+          ...counts,
+          downtimeMs: { p50: p50.value, p99: p99.value },
+          downtimeIntervals: downtimeMs,
+          wins: winsOf(counts.winners),
+        };
+        const parts = runIds.map((id) => ({ id, of: { runId: id } }));
+        const measured = { ...info, of: { runId }, summary, parts };
+        const { best = [], losers = [], unstable, recommended, isConfirmed } = comparison.value?.ranges ?? {};
+        return [
+          {
+            id: runId,
+            label,
+            detail: detail.filter(Boolean).join('; '),
+            measured,
+            doubt,
+            standing: standingAmong(best, losers, runId),
+            isRecommended: runId === recommended,
+            isConfirmed: runId === recommended && isConfirmed === true,
+            isUnstable: unstable?.includes(runId),
+          },
+        ];
+      },
+    ),
   );
 
   /** Whether the figures for the chosen runs, baseline and trials are still missing. */

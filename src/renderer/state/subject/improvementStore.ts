@@ -35,12 +35,12 @@ export const useImprovementStore = defineStore('improvement', () => {
     () => recommendation.current !== null,
   );
 
-  function offersIn(helps: WhatHelps | null): OfferedDesign[] {
+  function offersIn(helps: WhatHelps | null, current = tuning.healthy.settings): OfferedDesign[] {
     return (helps?.improvements ?? []).map((improvement) => {
       const { change, recommended } = improvement;
       return {
         ...improvement,
-        settings: withTimeouts(withChange(tuning.healthy.settings, change), recommended),
+        settings: withTimeouts(withChange(current, change), recommended),
       };
     });
   }
@@ -50,8 +50,11 @@ export const useImprovementStore = defineStore('improvement', () => {
     offers: computed<OfferedDesign[]>((last) =>
       share(last, whyNone() === null ? offersIn(answer.recent.value) : []),
     ),
-    /** Resolves when the offers for the settings at the time of the call are known. */
-    obtain: answer.obtain,
+    /** Resolves to the offers for the settings at the time of the call. */
+    async obtain(): Promise<OfferedDesign[]> {
+      const { settings } = tuning.healthy;
+      return offersIn(await answer.obtain(), settings);
+    },
     /** The causes of split votes, or null while pending. They stay while only the timeouts change. */
     splitCauses: computed(() => answer.recent.value?.splitCauses ?? null),
     isComplete: computed(() => answer.isComplete.value || recommendation.whyNone !== null),

@@ -32,7 +32,7 @@ export function offerOf(evidence: Evidence, { step, verdict, advised }: Judgemen
   if (step === 'measure') return { kind: 'measure' };
   const better = other(advised);
   if (step === 'use' && better !== null)
-    return { kind: 'use', settings: better, id: verdict?.chosen.id ?? null };
+    return { kind: 'use', settings: better, id: verdict?.winner?.id ?? null };
   const tied = tiedWith(evidence, verdict);
   const rivals = [
     ...tied.filter((design) => design === better),

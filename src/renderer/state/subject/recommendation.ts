@@ -1,32 +1,25 @@
-import { asSentence, duration, rangeInWords } from '../../../shared/basics/format';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
-import type { VerdictWords } from '../../../shared/verdict/reasonWords';
 import {
   GOAL_NAMES,
   goalsInForce,
   meets,
   timeoutsOf,
-  valueOf,
   withTimeouts,
   type Outlook,
-  type RangeAdvice,
-  type Recommendation,
 } from '../../../shared/predict/advice';
-import { leaderInWords, settingInWords } from '../../../shared/predict/adviceFigures';
-import { JITTER } from '../../../shared/predict/caveatWords';
-import type { FailureCase } from '../../../shared/predict/failureCase';
-import { firstFixInWords } from '../../../shared/predict/firstFix';
 import { asRequested, type Goals } from '../../../shared/predict/goals';
 import { liveRequest } from '../../../shared/predict/liveRequest';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
-import { isSameMinAndHeartbeat, isSameSetting } from '../../../shared/predict/sameSetting';
+import { isSameMinAndHeartbeat } from '../../../shared/predict/sameSetting';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
+import { predictedVerdictInWords, provisoOf } from '../../../shared/verdict/predictedWords';
+import type { VerdictWords } from '../../../shared/verdict/verdictWords';
 
 export interface LiveRecommendation {
   readonly settings: ClusterSettings;
@@ -53,13 +46,6 @@ export interface LiveRecommendation {
   readonly ofSystem: SystemAdvice | null;
 }
 
-const ASSUMED: Readonly<Record<FailureCase['kind'], string>> = {
-  'lost-site': `That allows for ${JITTER}.`,
-  'node-down': `That allows for ${JITTER}.`,
-  'bad-day': 'A bad day has twice the latency.',
-  'usual-day': '',
-};
-
 export async function builtInRecommendation(
   lab: Pick<LabApi, 'recommend'>,
   settings: ClusterSettings,
@@ -67,9 +53,7 @@ export async function builtInRecommendation(
 ): Promise<LiveRecommendation> {
   const found = await lab.recommend({ settings, goals });
   const { current, recommended, warnings, why, hardship, withoutTraits, fragileWidthMs } = found;
-  const { lead, proviso } = found.tradeParts;
   const changesTiming = !isSameMinAndHeartbeat(recommended, current);
-  const isPlainKeep = lead === `Keep ${rangeInWords(current)}`;
   // A goal can call for a change that the first reason, on the minimum, does not explain.
   const reasons = goals.p99DowntimeMs === null ? why.slice(0, 1) : why;
   const isPlainlySlow = (current.outlook.p99DowntimeMs ?? 0) > (goals.p99DowntimeMs ?? Infinity);
@@ -82,55 +66,14 @@ export async function builtInRecommendation(
     meetsGoals: recommended.feasible,
     fragileWidthMs: fragileWidthMs < recommended.minMs ? fragileWidthMs : Infinity,
     warnings,
-    verdict: verdictForGoal(found, goals),
-    isPlainKeep,
+    verdict: predictedVerdictInWords(found, goals),
+    isPlainKeep: found.tradeParts.isPlainKeep === true,
     reachableGoalMs: found.reachableGoalMs,
-    proviso: hardship === null ? (isPlainKeep ? '' : proviso) : ASSUMED[hardship.kind],
+    proviso: provisoOf(found),
     withoutTraits,
     reason: needsReason && hardship === null ? reasons.join(' ') || null : null,
     ofSystem: null,
   };
-}
-
-/** Leads with the downtime goal, unless something else is the reason for the advice. */
-function verdictForGoal(advice: Recommendation, { p99DowntimeMs: limitMs }: Goals): VerdictWords {
-  const { current, recommended, firstFix, reachableGoalMs, tradeParts } = advice;
-  const { forGoal, survivesPauseMs } = recommended.outlook;
-  const usual = verdictOf(advice);
-  if (limitMs === null || forGoal === undefined || firstFix !== null) return usual;
-  const p99 = `a p99 of ${duration(forGoal.p99Ms)} ${leaderInWords(forGoal)}`;
-  if (reachableGoalMs !== undefined)
-    return {
-      headline: 'No range meets your goal',
-      why: `The nearest is ${settingInWords(recommended)}, with ${p99} (predicted).`,
-    };
-  if (!recommended.feasible) return usual;
-  const isForGoal = (valueOf(current.outlook, 'p99DowntimeMs') ?? Infinity) > limitMs;
-  const why =
-    isForGoal || (isSameSetting(recommended, current) && tradeParts.proviso === '')
-      ? `Meets your goal with ${p99} (predicted), if the leader never pauses for more than ${duration(survivesPauseMs)}.`
-      : `${usual.why} That meets your goal.`;
-  return { ...usual, why };
-}
-
-function verdictOf({
-  current,
-  recommended,
-  firstFix,
-  tradeParts: { lead, effect },
-}: RangeAdvice): VerdictWords {
-  const changes = !isSameSetting(recommended, current);
-  if (firstFix !== null) {
-    // The line on the unstated traits has a button that states them.
-    const headline = firstFixInWords({ ...firstFix, traits: [] });
-    return {
-      headline,
-      why: asSentence(changes ? `as a stopgap, ${lead} ${effect} (predicted)` : `${lead}: ${effect}`),
-    };
-  }
-  return changes
-    ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
-    : { headline: lead, why: asSentence(effect) };
 }
 
 /** Requests the advice of `advise --for` for another system, with the live settings as its current configuration. */

@@ -2,7 +2,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasDesign, sameDesign } from '../../../shared/pools/design';
 import { differencesBeside } from '../../../shared/pools/designNames';
 import { isAlike, type Pool } from '../../../shared/pools/pool';
-import { rangeRows, standingIn, type RangeRow } from '../../../shared/pools/rangeRows';
+import { marksIn, rangeRows, type RangeRow } from '../../../shared/pools/rangeRows';
 import { meetsGoals } from '../../../shared/predict/measuredGoals';
 import { poolOf, type Judgement } from './verdict';
 
@@ -15,7 +15,7 @@ export interface TableContent {
   readonly isRunning: (pool: Pool | null) => boolean;
   /** The offered changes, each with a sentence on its gain and its cost. */
   readonly offers: readonly { readonly settings: ClusterSettings; readonly words: string }[];
-  readonly judgement: Pick<Judgement, 'compared' | 'judged' | 'verdict' | 'confirmedAgainst' | 'advised'>;
+  readonly judgement: Pick<Judgement, 'compared' | 'judged' | 'verdict' | 'advised'>;
 }
 
 /** The number of rows that the table shows without scrolling. */
@@ -52,15 +52,16 @@ export function tableRows({ current, pools, isRunning, offers, judgement }: Tabl
     const earlier = pool && joined.find((other) => isAlike(other, pool));
     return {
       ...row,
+      ...marksIn(verdict, id),
+      doubt: isRunning(pool) ? undefined : row.doubt,
       briefDifferences: brief[at] ?? [],
       earlierTrials: earlier?.summary.trials,
       isRunning: isRunning(pool),
       isCurrent: isRowOf(row, current),
-      isRecommended: advised !== null && pool === advisedPool && isRowOf(row, advised),
+      isRecommended:
+        !verdict?.doubts.length && advised !== null && pool === advisedPool && isRowOf(row, advised),
       offer: offers.find(({ settings }) => isRowOf(row, settings))?.words,
-      isConfirmed: judgement.confirmedAgainst !== undefined && id === verdict?.chosen.id,
-      standing: standingIn(verdict, id),
-      meetsGoals: judged && meetsGoals(judged),
+      meetsGoals: judged && !judged.doubt ? meetsGoals(judged) : undefined,
     };
   });
 }

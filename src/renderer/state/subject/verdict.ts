@@ -1,25 +1,16 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import {
-  bestMeasured,
-  chosenRange,
-  chosenWithoutTraits,
-  confirmedAgainst,
-  isTradeOff,
-  judgeRanges,
-  type JudgedRange,
-  type RangesVerdict,
-} from '../../../shared/predict/measuredRanges';
+import { judgeRanges } from '../../../shared/predict/measuredRanges';
 import { areRivals, designBeside, hasDesign, sameCurve, sameDesign } from '../../../shared/pools/design';
+import { verdictOnDesigns } from '../../../shared/pools/designVerdict';
 import type { JudgedDesign } from '../../../shared/pools/hardwareWords';
 import { wayOf, type Pool } from '../../../shared/pools/pool';
-import { comparablePools, judgedRange, standingIn } from '../../../shared/pools/rangeRows';
+import { comparablePools, judgedRange } from '../../../shared/pools/rangeRows';
 import type { Forecast } from '../../../shared/predict/forecast';
 import type { Goals } from '../../../shared/predict/goals';
 import type { Stability } from '../../../shared/predict/stability';
-import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { verdictOn } from '../../../shared/results/target';
-import { doubtsOn } from './doubts';
+import { judgedIn, type Verdict } from '../../../shared/verdict/verdict';
 import { predictedRange, type LiveRecommendation } from './recommendation';
 
 /** The inputs of the Live screen's verdict: the settings, recommendation and trials of its cluster without faults. */
@@ -59,23 +50,16 @@ export interface Judgement {
   /** The figures of `compared`, or none until all are known. */
   readonly judged: readonly JudgedDesign[];
   /** The verdict of the measurements, or null while the prediction is shown instead. */
-  readonly verdict: (RangesVerdict<JudgedDesign> & { readonly chosen: JudgedDesign }) | null;
-  /** The design that ties with the recommended one, if the measurements confirm the latter. */
-  readonly confirmedAgainst: JudgedRange | undefined;
+  readonly verdict: Verdict<JudgedDesign> | null;
   /** A measured range that is better than the prediction for the recommended one, if that is not measured. */
   readonly overruling: JudgedDesign | undefined;
   /** The one design that the screen advises, or null if there is none yet. It has the current hardware. */
   readonly advised: ClusterSettings | null;
-  /** The advised design with its measured figures, and the designs with other hardware; null if it is not measured. */
-  readonly hardware: { readonly own: JudgedDesign; readonly others: readonly JudgedDesign[] } | null;
-  /** A pool of the current, the recommended or a best design whose trials are in doubt. */
-  readonly doubted: Pool | undefined;
-  /** The measured range that `verdict` would choose without the unstated traits, if they matter. */
-  readonly withoutTraits: WithoutTraits | null;
+  /** The advised design with its measured figures, if it has any. */
+  readonly own: JudgedDesign | undefined;
+  /** The designs with other hardware that were measured in the same way as `own`. */
+  readonly others: readonly JudgedDesign[];
 }
-
-/** A measurement that is merely worse than predicted is evidence, and does not count as doubted. */
-const isDoubted = (pool: Pool): boolean => doubtsOn(pool).length > 0;
 
 export function poolOf(design: ClusterSettings | null, among: readonly Pool[]): Pool | undefined {
   return among.find((pool) => design !== null && hasDesign(pool, design));
@@ -89,42 +73,35 @@ export function judge(evidence: Evidence): Judgement {
   const judged = judgedDesigns(compared, evidence);
   // Stored runs arrive before the first prediction, which can overturn their verdict.
   const isEarly = isPending && recommended === null;
-  const measured = isEarly ? null : verdictCovering(current, judged);
-  const preferredIds = [recommended, current].map((settings) => poolOf(settings, compared)?.id);
-  const chosen = measured === null ? undefined : chosenRange(measured, preferredIds);
-  const predictedP50Ms = chosen?.id === preferredIds[0] ? evidence.recommendedP50Ms : null;
-  const confirmed =
-    measured && chosen && predictedP50Ms !== null
-      ? confirmedAgainst(measured, chosen, predictedP50Ms)
-      : undefined;
-  const known = { rivals, compared, judged, measured, chosen, isConfirmed: confirmed !== undefined };
+  const subjects = {
+    currentId: poolOf(current, compared)?.id,
+    recommendedId: poolOf(recommended, compared)?.id,
+    recommendedP50Ms: evidence.recommendedP50Ms,
+  };
+  const otherPools = pools.filter((pool) => !rivals.includes(pool));
+  const beside = [
+    ...otherPools.map((pool) => ({ settings: designBeside(pool, current), experiment: pool.experiment })),
+    ...evidence.offered.map((settings) => ({ settings })),
+  ];
+  const reached = isEarly ? null : verdictOnDesigns(judged, subjects, beside);
+  // A verdict that has no design with the current switches would pass for one on them.
+  const measured =
+    reached && judgedIn(reached).some(({ settings }) => sameCurve(settings, current)) ? reached : null;
+  const known = { rivals, compared, judged, measured };
   const overruling = overrulingRange(evidence, known);
   const predictedStep = stepByPrediction(evidence, known, overruling !== undefined);
   const step = predictedStep ?? stepByMeasurement(evidence, known);
 
   const isPredicted = predictedStep === 'decideTarget' || (predictedStep === 'compare' && !isPending);
-  const verdict = isPredicted || measured === null || chosen === undefined ? null : { ...measured, chosen };
-  const advised = (verdict?.chosen ?? overruling)?.settings ?? recommended;
+  const verdict = isPredicted || measured?.winner === undefined ? null : measured;
+  const advised = (verdict?.winner ?? overruling)?.settings ?? recommended;
   const ownPool = poolOf(advised, compared);
   const own = judged.find(({ id }) => id === ownPool?.id);
-  const others = pools.filter(
-    (pool) => ownPool && !rivals.includes(pool) && wayOf(pool) === wayOf(ownPool) && !isDoubted(pool),
+  const others = judgedDesigns(
+    otherPools.filter((pool) => ownPool && wayOf(pool) === wayOf(ownPool)),
+    evidence,
   );
-  const namedIds = verdict === null ? [own?.id] : [...preferredIds, ...verdict.best.map(({ id }) => id)];
-  const doubted = compared.find((pool) => namedIds.includes(pool.id) && isDoubted(pool));
-  const onCurve = judged.filter(({ settings }) => sameCurve(settings, advised ?? current));
-  return {
-    step,
-    compared,
-    judged,
-    verdict,
-    confirmedAgainst: doubted === undefined ? confirmed : undefined,
-    overruling,
-    advised,
-    hardware: own === undefined ? null : { own, others: judgedDesigns(others, evidence) },
-    doubted,
-    withoutTraits: verdict && chosenWithoutTraits(onCurve, preferredIds),
-  };
+  return { step, compared, judged, verdict, overruling, advised, own, others };
 }
 
 interface Known {
@@ -132,19 +109,7 @@ interface Known {
   readonly rivals: readonly Pool[];
   readonly compared: readonly Pool[];
   readonly judged: readonly JudgedDesign[];
-  readonly measured: RangesVerdict<JudgedDesign> | null;
-  readonly chosen: JudgedDesign | undefined;
-  readonly isConfirmed: boolean;
-}
-
-/** Returns the verdict on designs, unless none of those that it judges has the current switches, for which it would pass. */
-function verdictCovering(
-  current: ClusterSettings,
-  judged: readonly JudgedDesign[],
-): RangesVerdict<JudgedDesign> | null {
-  const verdict = bestMeasured(judged);
-  const named = verdict === null ? [] : [...verdict.best, ...verdict.losers.map(({ range }) => range)];
-  return named.some(({ settings }) => sameCurve(settings, current)) ? verdict : null;
+  readonly measured: Verdict<JudgedDesign> | null;
 }
 
 /** Returns the pools with their figures, or none until all are known that decide their stability and a downtime goal. */
@@ -170,7 +135,8 @@ const hasP99 = ({ summary }: Pool): boolean => summary.downtimeMs.p99 !== null;
 /** Whether a design has enough trials to be judged. */
 function isMeasured(design: ClusterSettings, { compared, measured }: Known, among = compared): boolean {
   return among.some(
-    (pool) => hasDesign(pool, design) && (hasP99(pool) || standingIn(measured, pool.id) === 'loses'),
+    (pool) =>
+      hasDesign(pool, design) && (hasP99(pool) || measured?.losers.some(({ range }) => range.id === pool.id)),
   );
 }
 
@@ -185,7 +151,8 @@ function overrulingRange(
 ): JudgedDesign | undefined {
   if (recommendation === null || isMeasured(recommendation.settings, known)) return undefined;
   const predicted = predictedRange(recommendation, goals);
-  return judgeRanges(known.judged.filter(({ settings }) => sameCurve(settings, current))).best.find((range) =>
+  const trusted = known.judged.filter(({ settings, doubt }) => sameCurve(settings, current) && !doubt);
+  return judgeRanges(trusted).best.find((range) =>
     judgeRanges([predicted, range]).losers.some((loser) => loser.range === predicted),
   );
 }
@@ -229,14 +196,15 @@ function stepByPrediction(evidence: Evidence, known: Known, isOverruled: boolean
 
 function stepByMeasurement(evidence: Evidence, known: Known): Step {
   const { current, kind } = evidence;
-  const { compared, measured, chosen, isConfirmed } = known;
+  const { compared, measured } = known;
   const mayCompare = isOfferOpen(evidence, known) && evidence.isLeaderless !== true;
   if (!isCurrentMeasured(evidence, known)) return mayCompare ? 'compare' : 'measure';
   const id = poolOf(current, compared)?.id ?? '';
-  const isTied = standingIn(measured, id) === 'tied';
-  if (isTied && tiedWith(evidence, measured).length > 0 && !isTradeOff(measured) && !isConfirmed)
+  const { best = [], reason, winner } = measured ?? {};
+  const mayDecide = reason?.kind === 'alike' || reason?.kind === 'undecided';
+  if (mayDecide && best.some((tied) => tied.id === id) && tiedWith(evidence, measured).length > 0)
     return kind === 'leader-crash' ? 'measureMore' : 'measure';
-  if (chosen !== undefined && chosen.id !== id) return 'use';
+  if (winner !== undefined && winner.id !== id) return 'use';
   return mayCompare ? 'compare' : 'export';
 }
 
@@ -246,7 +214,7 @@ function stepByMeasurement(evidence: Evidence, known: Known): Step {
  */
 export function tiedWith(
   { current, recommended, offered }: Evidence,
-  verdict: RangesVerdict<JudgedDesign> | null,
+  verdict: Verdict<JudgedDesign> | null,
 ): ClusterSettings[] {
   return (verdict?.best ?? [])
     .map(({ settings }) => settings)

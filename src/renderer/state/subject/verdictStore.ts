@@ -9,12 +9,13 @@ import { useToastStore } from '../view/toastStore';
 import { SETTINGS_CHANGED, useAnswerStore } from './answerStore';
 import { useForecastStore } from './forecastStore';
 import { useImprovementStore } from './improvementStore';
+import type { WordedEvidence } from './liveWords';
 import { comparisonOf, offerOf, rivalsOf } from './offer';
 import { usePredictionStore } from './predictionStore';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
-import { judge, type Evidence } from './verdict';
+import { judge } from './verdict';
 
 /** Store for the Live screen's one verdict on which design to use, and its main action. Faults play no part. */
 export const useVerdictStore = defineStore('verdict', () => {
@@ -28,7 +29,7 @@ export const useVerdictStore = defineStore('verdict', () => {
   const answers = useAnswerStore();
   const improvements = useImprovementStore();
 
-  const evidence = computed((): Evidence => ({
+  const evidence = computed((): WordedEvidence => ({
     current: tuning.healthy.settings,
     kind: measurement.options.kind,
     goals: measurement.goals,
@@ -43,17 +44,24 @@ export const useVerdictStore = defineStore('verdict', () => {
     stabilityOf: ranges.stabilityOf,
     forecastOf: forecasts.forecastOf,
     isForecastPending: !forecasts.isComplete,
+    whyNone: recommendation.whyNone,
+    offers: improvements.offers,
+    areOffersComplete: improvements.isComplete,
+    shown: { pool: subject.healthy, predicted: prediction.healthy, answer: answers.healthy },
+    ownRanges: tuning.ownRanges,
+    idOf: tuning.idOf,
   }));
   const judgement = computed(() => judge(evidence.value));
   const offer = computed(() => offerOf(evidence.value, judgement.value));
   const options = computed(() => asMeasured(measurement.options, tuning.system));
 
   /** Resolves to the evidence at the time of the call, completed with the answers that were still pending. */
-  async function obtainEvidence(): Promise<Evidence> {
+  async function obtainEvidence(): Promise<WordedEvidence> {
     const shown = evidence.value;
     const own = shown.pools.filter(shown.isOwn);
-    const [answer, stabilityOf, predicted] = await Promise.all([
+    const [answer, offers, stabilityOf, predicted] = await Promise.all([
       recommendation.obtain(),
+      improvements.obtain(),
       ranges.obtainStabilities(),
       Promise.all(shown.pools.map(forecasts.obtain)),
     ]);
@@ -64,6 +72,9 @@ export const useVerdictStore = defineStore('verdict', () => {
         isPending: false,
         recommended: answer.settings,
         recommendedP50Ms: answer.outlook.p50DowntimeMs,
+        offers,
+        offered: offers.map(({ settings }) => settings),
+        areOffersComplete: true,
       }),
       isOwn: (pool) => own.includes(pool),
       stabilityOf,
@@ -107,5 +118,5 @@ export const useVerdictStore = defineStore('verdict', () => {
       });
   }
 
-  return { judgement, obtainEvidence, offer, limitMs, takeOffer };
+  return { evidence, judgement, obtainEvidence, offer, limitMs, takeOffer };
 });

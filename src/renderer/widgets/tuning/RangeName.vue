@@ -31,6 +31,7 @@ const tags = computed(() => {
   const hasMerit = merit !== '' && risk !== 'unstable' && row.isRunning !== true;
   return [
     row.isRunning === true && { name: 'measuring', icon: LoaderCircle },
+    row.doubt !== undefined && { name: 'in doubt', look: 'risk', icon: TriangleAlert, about: row.doubt },
     hasMerit && { name: merit, look: 'merit', icon: Check },
     risk !== null && { name: risk, look: 'risk term', icon: TriangleAlert },
     row.offer !== undefined && row.measured === null && { name: 'offered', about: row.offer },

@@ -46,6 +46,8 @@ export interface ComparedRun extends Pick<RunInfo, 'experiment' | 'unknownSettin
   readonly runIds: readonly string[];
   readonly kind: ExperimentKind;
   readonly damage: Damage | null;
+  /** Why the trials cannot be trusted, with a remedy. Absent if they can. */
+  readonly doubt?: string | undefined;
   readonly trials: number;
   readonly clean: number;
   /** Number of trials that hit the time cap. They rank as longer than all other trials. */
@@ -77,7 +79,8 @@ export type ComparedMetric = 'medianMs' | 'p99Ms' | 'splitVoteRate' | 'spuriousR
 
 /**
  * A run compared with the baseline, as differences (run − baseline) or ratios (run ÷ baseline). The intervals and KS
- * limits of a whole comparison hold together with 95% confidence.
+ * limits of a whole comparison hold together with 95% confidence. Beside a verdict on ranges, the split-vote rate and the
+ * p99 have that verdict's intervals instead, each at 95%.
  */
 export interface RunDifference {
   readonly runId: string;
@@ -102,11 +105,17 @@ export interface RunDifference {
 export interface BestRange {
   readonly headline: string;
   readonly why: string;
-  /** Ids of the best run, or of several that tie. Empty if every range is unstable. */
+  /** Ids of the best run, or of several that tie. Empty if every range is unstable, or the verdict is in doubt. */
   readonly best: readonly string[];
   readonly losers: readonly string[];
   /** Ids of the runs whose range is predicted not to keep a stable leader. */
   readonly unstable: readonly string[];
+  /** The id of the run to use, which is one of `best`, or null. */
+  readonly recommended: string | null;
+  /** Whether that run ties with another, in the way that was predicted. */
+  readonly isConfirmed: boolean;
+  /** Ids of the runs that put the verdict in doubt. */
+  readonly doubted: readonly string[];
 }
 
 export interface Comparison {
@@ -128,9 +137,12 @@ export interface Comparison {
   readonly repeats?: readonly string[];
 }
 
-export function warningsOn({ runs, repeats = [] }: Comparison): string[] {
+/** Returns the warnings on a comparison, apart from the doubts that its verdict gives. */
+export function warningsOn({ runs, ranges, repeats = [] }: Comparison): string[] {
+  const doubted = runs.filter(({ runId, doubt }) => doubt && !ranges?.doubted.includes(runId));
   return [
     ...damageInWords(runs),
+    ...doubted.map(({ label, doubt = '' }) => `${label}: ${doubt}`),
     ...repeats.map((sentence) => `${sentence} They are not independent samples.`),
   ];
 }

@@ -1,0 +1,32 @@
+import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { beyondSetup, hasFaults, setupOf } from '../../shared/pools/setup';
+import { MAX_LOSS, type Timeouts } from '../../shared/predict/advice';
+import { clusterQuestion } from '../../shared/predict/adviceInputs';
+import { describeCluster } from '../../shared/predict/description';
+import type { Goals } from '../../shared/predict/goals';
+import { chooseRange } from './choice/recommendRange';
+
+export interface Advised {
+  readonly timeouts: Timeouts;
+  /** The predicted median downtime. */
+  readonly p50Ms: number | null;
+}
+
+/** Whether Live shows trials like these, and recommends a range for their built-in nodes. */
+export function isAdvisedOnLive(experiment: Experiment): boolean {
+  const setup = setupOf(experiment);
+  const { settings, system } = setup;
+  const isOnLive =
+    experiment.engine === 'processes' && !hasFaults(setup) && beyondSetup(experiment).length === 0;
+  const hasAdvice = settings.nodes >= 3 && !hasNodeTimeouts(settings) && settings.loss <= MAX_LOSS;
+  return isOnLive && system === undefined && hasAdvice;
+}
+
+/** Returns the range that Live recommends in place of an experiment's, which settles a tie; null if it has none. */
+export function advisedOnLive(experiment: Experiment, goals?: Goals): Advised | null {
+  if (!isAdvisedOnLive(experiment)) return null;
+  const question = clusterQuestion(describeCluster(setupOf(experiment).settings), goals);
+  const { minMs, maxMs, heartbeatMs, outlook } = chooseRange(question).recommended;
+  return { timeouts: { minMs, maxMs, heartbeatMs }, p50Ms: outlook.p50DowntimeMs };
+}
