@@ -687,7 +687,7 @@ describe('measuring in the window', () => {
     const { pass, press, text, lab } = await measured(3);
     await pass(4000);
     await press('e');
-    expect(lastCall('exportRun')).toEqual({ runId: lab.runs[0]!.runId, kind: 'trials' });
+    expect(lastCall('exportRun')).toEqual({ runId: lab.runs[0]!.runId, kind: 'compact' });
     expect(saved).toEqual(['/files/trials.csv', 'trials.csv']);
     expect(text()).toContain('trials.csv saved to your downloads — 3 rows');
   });

@@ -41,6 +41,8 @@ export const SETTING_COLUMN_NAMES = [
 ];
 
 export const SWEEP_COLUMN = 'sweep_id';
+/** The column of a compact CSV for the settings that have no column of their own. */
+export const OTHER_SETTINGS_COLUMN = 'other_settings';
 
 /** The columns of trials.csv that follow `split_vote`, and are the same in all rows of a run. */
 export const END_COLUMN_NAMES = [VERSION_COLUMN, SWEEP_COLUMN, ...APPENDED_COLUMNS.map(({ name }) => name)];

@@ -21,7 +21,7 @@ export type CellRow = SweepCell & {
   readonly experiment: Experiment;
 };
 
-type SweepOfCells = Pick<SweepFile, 'sweepId' | 'versions' | 'sweep'>;
+export type SweepOfCells = Pick<SweepFile, 'sweepId' | 'versions' | 'sweep'>;
 
 type Columns = readonly (readonly [column: string, value: CsvValue])[];
 
@@ -32,9 +32,20 @@ type Columns = readonly (readonly [column: string, value: CsvValue])[];
  * @param cells all cells of the sweep, in order
  */
 export function formatCells(file: SweepOfCells, cells: readonly CellRow[]): string {
+  const rows = rowsOfCells(file, cells);
+  return formatRows([...(rows[0]?.keys() ?? [])], rows);
+}
+
+/** Returns the rows of cells.csv, each with its values by column. */
+export function rowsOfCells(file: SweepOfCells, cells: readonly CellRow[]): ReadonlyMap<string, CsvValue>[] {
   const recommended = new Set(preferredCells(file.sweep, cells).map(({ cell }) => cell));
-  const rows = cells.map((cell) => rowOf(file, cell, recommended));
-  const header = [...(rows[0]?.keys() ?? [])];
+  return cells.map((cell) => rowOf(file, cell, recommended));
+}
+
+export function formatRows(
+  header: readonly string[],
+  rows: readonly ReadonlyMap<string, CsvValue>[],
+): string {
   return csvRows([header, ...rows.map((row) => header.map((column) => inCsv(row.get(column) ?? null)))]);
 }
 

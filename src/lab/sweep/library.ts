@@ -33,6 +33,7 @@ import { summarise } from '../trial/summary';
 import { cellState } from './cellLog';
 import { CellPredictions } from './cellPredictions';
 import { formatCells } from './cellsCsv';
+import { formatCompactCells } from './compactCells';
 import { bytesOfTrials, lostTrials, sweepWithoutFile } from './damage';
 import { readMachines } from './machines';
 import { planCells } from './plan';
@@ -194,7 +195,15 @@ export async function exportSweep(
   const { sweep } = file;
   switch (kind) {
     case 'cells':
-      return outgoingFile(`${sweepId}-cells.csv`, MIME_TYPES.csv, allCells(sweepsFolder, sweepId, file));
+    case 'compact': {
+      const table = allCells(
+        sweepsFolder,
+        sweepId,
+        file,
+        kind === 'cells' ? formatCells : formatCompactCells,
+      );
+      return outgoingFile(`${sweepId}-${kind}.csv`, MIME_TYPES.csv, table);
+    }
     case 'trials': {
       const folder = join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
       const { name = file.name } = await readAbout(sweepFolderOf(sweepsFolder, sweepId));
@@ -207,14 +216,19 @@ export async function exportSweep(
   }
 }
 
-async function allCells(sweepsFolder: string, sweepId: string, file: SweepFile): Promise<Prepared> {
+async function allCells(
+  sweepsFolder: string,
+  sweepId: string,
+  file: SweepFile,
+  format: typeof formatCells,
+): Promise<Prepared> {
   const { sweep, cells } = await loadSweep(sweepsFolder, sweepId);
   const plan = planCells(sweep);
   const rows = cells.flatMap((cell) => {
     const experiment = plan[cell.cell]?.experiment;
     return experiment === undefined ? [] : [{ ...cell, runId: cellRunId(cell.cell), experiment }];
   });
-  return { rows: rows.length, open: () => [formatCells(file, rows)] };
+  return { rows: rows.length, open: () => [format(file, rows)] };
 }
 
 /** Prepares the trials of all cells as one CSV file. Their run ids match those in cells.csv. */

@@ -84,10 +84,10 @@ export const sweepCellRequestSchema = z.strictObject({ sweepId: sweepIdSchema, c
 export type SweepCellRequest = z.infer<typeof sweepCellRequestSchema>;
 
 /**
- * Export formats of a sweep: `cells` (CSV, one row per cell), `trials` (CSV of all trials), `sweep` (the definition
- * file, to repeat it) and `report` (an HTML page).
+ * Export formats of a sweep: `cells` (CSV, one row per cell), `compact` (its main columns), `trials` (CSV of all
+ * trials), `sweep` (the definition file, to repeat it) and `report` (an HTML page).
  */
-export const sweepExportKindSchema = z.enum(['cells', 'trials', 'sweep', 'report']);
+export const sweepExportKindSchema = z.enum(['cells', 'compact', 'trials', 'sweep', 'report']);
 export type SweepExportKind = z.infer<typeof sweepExportKindSchema>;
 
 export const sweepExportRequestSchema = z.strictObject({

@@ -427,8 +427,8 @@ describe('selected runs', () => {
       await click(button(/^Export CSV/));
     }
     expect(lab.calls.filter(({ name }) => name.startsWith('export'))).toEqual([
-      { name: 'exportRun', argument: { ...parts[0], kind: 'trials' } },
-      { name: 'exportPool', argument: { parts, kind: 'trials' } },
+      { name: 'exportRun', argument: { ...parts[0], kind: 'compact' } },
+      { name: 'exportPool', argument: { parts, kind: 'compact' } },
     ]);
   });
 

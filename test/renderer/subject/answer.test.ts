@@ -344,7 +344,7 @@ it.each([
   await pass(1000);
   expect(figure()).toMatch(/^Split votes at 150–300 ms ?5\.1% ?Measured/);
   await press('e');
-  expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
+  expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'compact' });
 });
 
 it('Compare works although the live cluster could not survive a crash', async () => {
@@ -384,7 +384,7 @@ it('a measurement under a fault is the large figure and the export, and leaves t
   expect(textOf('Downtime')).toMatch(/With [A-E] down, measured/);
   expect(rows()).toBe(table);
   await press('e');
-  expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
+  expect(lastCall('exportRun')).toEqual({ runId, kind: 'compact' });
 });
 
 it('the time limits of Measure and Compare grow with the timeouts, and are shown first', async () => {

@@ -110,7 +110,7 @@ describe('the table, charts and Export', () => {
     await window.press('e');
     expect(lastCall('exportPool')).toEqual({
       parts: [{ runId: whole.runId }, { runId: short.runId }],
-      kind: 'trials',
+      kind: 'compact',
     });
   });
 
@@ -137,11 +137,14 @@ describe('the table, charts and Export', () => {
     const { lab, window } = await live({ storage });
     const { runId } = await measure(2);
     await press('More export options');
-    await press('Compact trials CSV');
+    await press('Trials CSV');
     window.unmount();
     const next = await live({ storage, runs: lab.runs });
     await next.press('e');
-    expect(lastCall('exportRun')).toEqual({ runId, kind: 'compact' });
+    expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
+    const sweepId = await openSweep({ engine: 'simulation' });
+    await next.press('e');
+    expect(lastCall('exportSweep')).toEqual({ sweepId, kind: 'cells' });
   });
 
   it('follow the choice among kinds of crash, and forget a deleted run', async () => {
@@ -168,7 +171,7 @@ describe('the table, charts and Export', () => {
     await click(document.querySelector('tbody tr:last-child .name')!);
     expect(textOf('[aria-label="Run details"] footer')).toBe('Timelines');
     await press('Export CSV');
-    expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
+    expect(lastCall('exportRun')).toEqual({ runId, kind: 'compact' });
     await press('More export options');
     await press('Report HTML');
     expect(lastCall('exportRun')).toEqual({ runId, kind: 'report' });
@@ -181,10 +184,10 @@ describe('the table, charts and Export', () => {
     await measure(2);
     const sweepId = await openSweep({ engine: 'simulation' });
     await window.press('e');
-    expect(lastCall('exportSweep')).toEqual({ sweepId, kind: 'cells' });
+    expect(lastCall('exportSweep')).toEqual({ sweepId, kind: 'compact' });
     await useSweepStore().showCell(1);
     await window.press('e');
-    expect(lastCall('exportSweepCell')).toEqual({ sweepId, cell: 1, kind: 'trials' });
+    expect(lastCall('exportSweepCell')).toEqual({ sweepId, cell: 1, kind: 'compact' });
     expect(lastCall('exportRun')).toBeUndefined();
   });
 

@@ -43,8 +43,8 @@ export interface Export extends Described {
 const REPORT: Described = { title: 'Report', format: 'HTML', about: 'one page to read, print or share' };
 
 const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
-  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all columns' },
   { kind: 'compact', title: 'Compact trials', format: 'CSV', about: 'the main columns, ready to plot' },
+  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all columns' },
   { kind: 'terms', title: 'Terms', format: 'CSV', about: 'one row per term that had a candidate' },
   { kind: 'summary', title: 'Summary', format: 'JSON', about: 'rates with 95% CIs, quantiles' },
   { kind: 'json', title: 'Everything', format: 'JSON', about: 'experiment, summary and every trial' },
@@ -55,8 +55,15 @@ const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
 /** Selected runs may differ in any setting, so no file pools their statistics. */
 const OF_SEVERAL_RUNS = OF_RUN.filter(({ kind }) => trialsCsvSchema.safeParse(kind).success);
 
-const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind })[] = [
-  { kind: 'cells', title: 'Cells', format: 'CSV', about: 'one row per cell' },
+const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind; readonly form?: TrialsCsv })[] = [
+  {
+    kind: 'compact',
+    form: 'compact',
+    title: 'Compact cells',
+    format: 'CSV',
+    about: 'the main columns, ready to plot',
+  },
+  { kind: 'cells', form: 'trials', title: 'Cells', format: 'CSV', about: 'one row per cell, all columns' },
   { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all cells' },
   { kind: 'report', ...REPORT },
   { kind: 'sweep', title: 'Sweep file', format: 'JSON', about: 'repeats this sweep' },
@@ -77,8 +84,8 @@ export const useExportStore = defineStore('export', () => {
       'runId' in of ? api.exportRun({ ...of, kind }) : api.exportSweepCell({ ...of, kind }),
     );
 
-  /** The format of the last exported trials CSV, which the `E` shortcut uses. */
-  const trialsCsv = ref<TrialsCsv>('trials');
+  /** Whether the user last chose a compact or a full CSV, of trials or of cells. `E` saves that form. */
+  const trialsCsv = ref<TrialsCsv>('compact');
   usePreferencesStore().bind('trialsCsv', trialsCsv);
 
   function ofRun(of: TrialsOf, parts: readonly TrialsOf[], files = OF_RUN): Export[] {
@@ -130,9 +137,11 @@ export const useExportStore = defineStore('export', () => {
           : ofRun(first, shown.parts, second === undefined ? OF_RUN : OF_SEVERAL_RUNS);
       }
       case 'sweep':
-        return OF_SWEEP.map(({ kind, ...described }) => ({
+        return OF_SWEEP.map(({ kind, form, ...described }) => ({
           ...described,
+          isPrimary: form === trialsCsv.value,
           save: () => {
+            trialsCsv.value = form ?? trialsCsv.value;
             const { sweepId } = shown;
             const arrangement = useSweepStore().arrangements.get(sweepId);
             return saveOffer((api) =>
