@@ -1,7 +1,7 @@
 import { sweepFigure } from '../../shared/figures/sweepFigure';
 import { capitalised, count, plural } from '../../shared/basics/format';
 import type { SweepCell, SweepData, SweepInfo } from '../../shared/sweep/sweepData';
-import { arrange } from '../../shared/sweep/arrangement';
+import { present, shownMetric } from '../../shared/sweep/presentation';
 import { cappedInSweep } from '../../shared/sweep/cappedCells';
 import { baseFacts, sweepAssumptions } from '../../shared/sweep/baseFacts';
 import { kneeLook } from '../../shared/sweep/kneeLook';
@@ -12,7 +12,6 @@ import { remarksOnSweep } from '../../shared/blocks/machineRemarks';
 import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
 import { axisLook, axisTitle, headlinesOf } from '../../shared/sweep/readings';
-import { DEFAULT_THRESHOLDS } from '../../shared/sweep/thresholds';
 import { machinesInWords } from '../../shared/sweep/machines';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { remarksOnSettings } from '../../shared/sweep/settingRemarks';
@@ -51,20 +50,21 @@ const LEADING_CELLS = 6;
 
 export function sweepReportPage(
   { name, tags, note, damage, file, data }: SweepReport,
-  arrangement = arrange(data.sweep.axes),
+  chosen = present(data.sweep),
 ): string {
   const { sweep, cells, trialsDone, complete, cellsDone, machines = [] } = data;
-  const found = headlinesOf(sweep).map((metric) => ({
-    metric,
-    knee: kneeLook(sweep, cells, arrangement, metric, DEFAULT_THRESHOLDS),
-  }));
+  const shown = shownMetric(sweep, chosen.metric);
+  const others = headlinesOf(sweep).filter((metric) => metric !== shown);
+  const metrics = [shown, ...others];
   const axes = sweep.axes.map((axis) => axisLook(axis).label).join(' × ');
-  const table = cellsTable(data);
+  const table = cellsTable(data, metrics);
   const failures = failureTable(sweep);
-  const [first] = found;
-  const answer = first && trialsDone > 0 ? sweepAnswer(sweep, cells, first.metric, complete) : null;
-  const figureOf = ({ metric, knee }: (typeof found)[number]): Block =>
-    figure(sweepFigure({ name, sweep, cells, arrangement, metric, knee }), metric.about, knee.sentence);
+  const answer = trialsDone > 0 ? sweepAnswer(sweep, cells, shown, complete) : null;
+  const figureOf = (metric: Metric): Block => {
+    const knee = kneeLook(sweep, cells, chosen, metric, chosen.thresholds);
+    const chart = sweepFigure({ name, sweep, cells, arrangement: chosen, metric, knee });
+    return figure(chart, metric.about, chart.about);
+  };
   return reportPage({
     kicker: [
       `sweep of ${sweep.base.engine === 'simulation' ? 'simulations' : 'measurements'}`,
@@ -80,7 +80,7 @@ export function sweepReportPage(
     blocks: [
       answer && [lead(answer.headline), text(answer.why)],
       failures === null
-        ? first !== undefined && [leadingTable(data, first.metric), figureOf(first)]
+        ? [leadingTable(data, shown, metrics), figureOf(shown)]
         : [failureTables(failures, cells), failuresSection(failures)],
       text([
         ...(answer ? [] : remarksOnSettings(sweep)),
@@ -90,7 +90,7 @@ export function sweepReportPage(
         ...remarksOnSweep(data),
         ...machinesInWords(machines),
       ]),
-      failures === null && found.slice(1).map((one) => section(capitalised(one.metric.name), figureOf(one))),
+      failures === null && others.map((metric) => section(capitalised(metric.name), figureOf(metric))),
       winnersSection(data),
       settingsSection(file, data),
       section(
@@ -107,9 +107,9 @@ export function sweepReportPage(
 }
 
 /** Builds the first page's table: all cells of a small sweep, or else the recommended ones, or else the extremes. */
-function leadingTable(data: SweepData, metric: Metric): Block | null {
+function leadingTable(data: SweepData, metric: Metric, columns: readonly Metric[]): Block | null {
   const { sweep, cells } = data;
-  if (cells.length <= LEADING_CELLS) return cellsTable(data);
+  if (cells.length <= LEADING_CELLS) return cellsTable(data, columns);
   const preferred = preferredCells(sweep, cells).flatMap(({ cell }) => cells[cell] ?? []);
   if (preferred.length > 0) {
     const shown = thin(preferred, LEADING_CELLS);
@@ -117,6 +117,7 @@ function leadingTable(data: SweepData, metric: Metric): Block | null {
       shown.length < preferred.length ? `${shown.length} of the ${count(preferred.length)}` : 'The';
     return cellsTable(
       { ...data, cells: shown },
+      columns,
       `${which} recommended ${preferred.length === 1 ? 'cell' : 'cells'}`,
     );
   }
@@ -125,7 +126,11 @@ function leadingTable(data: SweepData, metric: Metric): Block | null {
   const extremes = sorted.filter((_, at) => at === 0 || at === sorted.length - 1);
   return extremes.length === 0
     ? null
-    : cellsTable({ ...data, cells: extremes }, `The cells with the lowest and the highest ${metric.name}`);
+    : cellsTable(
+        { ...data, cells: extremes },
+        columns,
+        `The cells with the lowest and the highest ${metric.name}`,
+      );
 }
 
 function failuresSection({ failures }: FailureTable): Block | null {

@@ -48,10 +48,13 @@ export function electionCount(summary: RunSummary): string {
 }
 
 /** Builds a table with one row per sweep cell, showing each value's 95% confidence interval where known. */
-export function cellsTable({ sweep, cells }: SweepData, which = 'All cells'): Block {
+export function cellsTable(
+  { sweep, cells }: SweepData,
+  metrics = headlinesOf(sweep),
+  which = 'All cells',
+): Block {
   const axes = sweep.axes.map(axisLook);
   const losses = cellLossesInWords(sweep);
-  const metrics = headlinesOf(sweep);
   const counts: (readonly [string, (summary: RunSummary) => string])[] = [
     ['trials', ({ trials }) => count(trials)],
   ];

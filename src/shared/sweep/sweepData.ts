@@ -4,8 +4,8 @@ import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { labelChangeSchema, type Labelled } from '../results/labels';
 import type { Origin } from '../results/runs/run';
-import { arrangementSchema } from './arrangement';
 import type { SweepMachine } from './machines';
+import { presentationSchema } from './presentation';
 import type { Sweep } from './sweep';
 
 /** The state of a sweep cell. `failed` means that it cannot run trials (see `problem`); other cells continue. */
@@ -93,7 +93,7 @@ export type SweepExportKind = z.infer<typeof sweepExportKindSchema>;
 export const sweepExportRequestSchema = z.strictObject({
   sweepId: sweepIdSchema,
   kind: sweepExportKindSchema,
-  /** The layout of a report's charts. Defaults to that of `arrange`. */
-  arrangement: arrangementSchema.optional(),
+  /** A report's metric, thresholds and chart layout. Defaults to that of `present`. */
+  arrangement: presentationSchema.optional(),
 });
 export type SweepExportRequest = z.infer<typeof sweepExportRequestSchema>;

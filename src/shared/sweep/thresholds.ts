@@ -1,11 +1,13 @@
+import { z } from 'zod';
 import type { Metric } from '../results/metrics';
 
-export interface Thresholds {
+export const thresholdsSchema = z.strictObject({
   /** The threshold for a fraction of trials. Null until the user chooses one. */
-  readonly share: number | null;
-  readonly perHour: number;
-  readonly perDay: number;
-}
+  share: z.number().min(0).max(1).nullable(),
+  perHour: z.number().min(0),
+  perDay: z.number().min(0),
+});
+export type Thresholds = Readonly<z.infer<typeof thresholdsSchema>>;
 
 export const DEFAULT_THRESHOLDS: Thresholds = { share: null, perHour: 1, perDay: 1 };
 

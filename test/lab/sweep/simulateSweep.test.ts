@@ -21,6 +21,7 @@ import type { SweepExportKind } from '../../../src/shared/sweep/sweepData';
 import { requireWellFormed } from '../../markup';
 import { folderForTest } from '../../folders';
 import { sweepAnswer } from '../../../src/shared/sweep/answer';
+import { present } from '../../../src/shared/sweep/presentation';
 import { headlinesOf } from '../../../src/shared/sweep/readings';
 import { bytesOf } from './bytesOf';
 
@@ -205,6 +206,23 @@ describe('a simulated sweep', () => {
     expect(page.replaceAll('\u00a0', ' ')).toContain(`<p class="lead">${headline}</p>`);
     expect(page).not.toMatch(/<script|(?:src|href)=|NaN|undefined/);
     await expect(loadSweep(folder, '../elsewhere')).rejects.toThrow(/There is no sweep/);
+  });
+
+  it('has a report that leads with the chosen metric, and outlines by the chosen threshold', async () => {
+    const axes = [
+      { parameter: 'latency', values: '1,40' },
+      { parameter: 'electionTimeoutMin', values: '150,300' },
+    ];
+    const log = await SweepLog.create(folder, sweepOf({ axes }), '1.2.3');
+    await runSweep(log, { spawner: NO_NODES, signal: NEVER });
+    const usual = present(log.sweep);
+    const chosen = { ...usual, metric: 'mean' as const, thresholds: { ...usual.thresholds, perDay: 24 } };
+    const page = sweepReportPage(await readSweepReport(folder, log.sweepId), chosen);
+    const first = (pattern: RegExp) => pattern.exec(page)?.[0];
+    expect(first(/<p class="lead">[^<]*/)).toMatch(/raises the mean downtime\.$/);
+    expect(first(/<thead>.*?<\/thead>/s)).toContain('Mean');
+    expect(first(/<figcaption>[^<]*/)).toContain('the lowest mean downtime');
+    expect(page).toContain('at or below one per hour');
   });
 
   it('can be renamed and annotated, even while running, and its report uses the new name', async () => {

@@ -301,10 +301,16 @@ describe('the Experiments screen', () => {
     expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(
       /50 ms ?Latency ?15 ms/,
     );
+    await click(button(/^Expected spurious/));
+    await choose('Threshold', 'threshold one per week');
+    await click(button('Swap axes'));
     await showMap();
     await click(button('More export options'));
     await click(button(/^Report/));
-    expect(lastCall('exportSweep')).toMatchObject({ kind: 'report', arrangement: { shape: 'map' } });
+    expect(lastCall('exportSweep')).toMatchObject({
+      kind: 'report',
+      arrangement: { shape: 'map', columns: 1, metric: 'calculatedSpurious', thresholds: { perDay: 1 / 7 } },
+    });
   });
 
   it('says in a cell’s details why its range is left out', async () => {

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { sweepAnswer } from '../../../shared/sweep/answer';
-import { arrange } from '../../../shared/sweep/arrangement';
 import { cappedInSweep } from '../../../shared/sweep/cappedCells';
 import { failureTable } from '../../../shared/sweep/failureTable';
 import { gridSize } from '../../../shared/sweep/grid';
@@ -10,9 +9,8 @@ import CellReadout from './CellReadout.vue';
 import FailureTable from './FailureTable.vue';
 import { kneeLook } from '../../../shared/sweep/kneeLook';
 import MapControls from './MapControls.vue';
-import { metricOf } from '../../../shared/results/metrics';
-import { DEFAULT_THRESHOLDS, type Thresholds } from '../../../shared/sweep/thresholds';
-import { axisLook, headlinesOf, metricsOf } from '../../../shared/sweep/readings';
+import { present, shownMetric, type Presentation } from '../../../shared/sweep/presentation';
+import { axisLook, metricsOf } from '../../../shared/sweep/readings';
 import ResultHeader from './ResultHeader.vue';
 import SweepLine from './SweepLine.vue';
 import SweepMachines from './SweepMachines.vue';
@@ -24,11 +22,10 @@ import type { SweepView } from '../../state/experiments/sweepView';
 const props = defineProps<{ view: SweepView }>();
 
 const sweeps = useSweepStore();
-const arrangement = computed({
-  get: () => sweeps.arrangements.get(props.view.sweepId) ?? arrange(props.view.sweep.axes),
-  set: (chosen) => sweeps.arrangements.set(props.view.sweepId, chosen),
-});
-const thresholds = ref<Thresholds>(DEFAULT_THRESHOLDS);
+const chosen = computed(() => sweeps.arrangements.get(props.view.sweepId) ?? present(props.view.sweep));
+function choose(change: Partial<Presentation>): void {
+  sweeps.arrangements.set(props.view.sweepId, { ...chosen.value, ...change });
+}
 /** The cell whose metrics are shown. A sweep of one cell, such as an opened experiment, starts with that cell. */
 const selected = ref<number | null>(gridSize(props.view.sweep.axes) === 1 ? 0 : null);
 const hovered = ref<number | null>(null);
@@ -36,13 +33,9 @@ const hovered = ref<number | null>(null);
 const sweepAxes = computed(() => props.view.sweep.axes);
 const axes = computed(() => sweepAxes.value.map(axisLook));
 const metrics = computed(() => metricsOf(props.view.sweep));
-const metric = computed(
-  () =>
-    metrics.value.find(({ id }) => id === sweeps.metric) ??
-    metricOf(headlinesOf(props.view.sweep)[0]?.id ?? 'mean', metrics.value),
-);
+const metric = computed(() => shownMetric(props.view.sweep, chosen.value.metric));
 const knee = computed(() =>
-  kneeLook(props.view.sweep, props.view.cells, arrangement.value, metric.value, thresholds.value),
+  kneeLook(props.view.sweep, props.view.cells, chosen.value, metric.value, chosen.value.thresholds),
 );
 const failures = computed(() => failureTable(props.view.sweep));
 const chart = computed(() =>
@@ -50,7 +43,7 @@ const chart = computed(() =>
     name: sweeps.nameOf(props.view),
     sweep: props.view.sweep,
     cells: props.view.cells,
-    arrangement: arrangement.value,
+    arrangement: chosen.value,
     metric: metric.value,
     knee: knee.value,
   }),
@@ -96,13 +89,15 @@ const shown = computed(() => hovered.value ?? selected.value);
         />
         <template v-else>
           <MapControls
-            v-model:arrangement="arrangement"
-            v-model:thresholds="thresholds"
+            :arrangement="chosen"
+            :thresholds="chosen.thresholds"
             :metric="metric.id"
             :axes="axes"
             :metrics="metrics"
             :shown="metric"
-            @update:metric="sweeps.metric = $event"
+            @update:arrangement="choose"
+            @update:thresholds="choose({ thresholds: $event })"
+            @update:metric="choose({ metric: $event })"
           />
           <MapView
             v-if="'panels' in chart"

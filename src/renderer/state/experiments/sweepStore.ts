@@ -5,7 +5,7 @@ import type { RunData } from '../../../shared/results/runs/run';
 import { HECTIC_INTERVAL_MS } from '../../../shared/cluster/strain';
 import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
 import { messageOf } from '../../../shared/basics/errors';
-import type { Arrangement } from '../../../shared/sweep/arrangement';
+import { present, type Presentation } from '../../../shared/sweep/presentation';
 import type { RelabelSweep, SweepInfo } from '../../../shared/sweep/sweepData';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../cluster/labStore';
@@ -17,7 +17,6 @@ import { useMeasurementStore } from '../measurement/measurementStore';
 import { useDeletions } from '../view/deletions';
 import { useToastStore } from '../view/toastStore';
 import type { MetricId } from '../../../shared/results/metrics';
-import { headlinesOf } from '../../../shared/sweep/readings';
 import { reduceSweep, sweepViewOf, type SweepView } from './sweepView';
 
 export const useSweepStore = defineStore('sweep', () => {
@@ -36,9 +35,8 @@ export const useSweepStore = defineStore('sweep', () => {
   const list = shallowRef<readonly SweepInfo[] | null>(null);
   const listProblem = ref<string | null>(null);
   const starting = ref(false);
-  const metric = ref<MetricId>('split');
-  /** The layouts that the user chose, by sweep ID. A sweep's report has the same. */
-  const arrangements = shallowReactive(new Map<string, Arrangement>());
+  /** The metric, thresholds and layout that were chosen for a sweep, by its ID. The sweep's report has the same. */
+  const arrangements = shallowReactive(new Map<string, Presentation>());
 
   const nextListing = turns();
   const nextOpening = turns();
@@ -152,11 +150,11 @@ export const useSweepStore = defineStore('sweep', () => {
       if (replacement.atStake !== null && (await isDeclined(sweep, api))) return;
       const { sweepId } = await api.startSweep(sweep);
       started = sweepId;
+      if (show !== undefined) arrangements.set(sweepId, present(sweep, show));
       if (waits) {
         close();
         return;
       }
-      metric.value = show ?? headlinesOf(sweep)[0]?.id ?? 'split';
       await openSweep(sweepId);
       void readList();
     });
@@ -272,7 +270,6 @@ export const useSweepStore = defineStore('sweep', () => {
     shown,
     list,
     listProblem,
-    metric,
     arrangements,
     readList,
     infoOf,
