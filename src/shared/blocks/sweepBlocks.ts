@@ -6,12 +6,17 @@ import { badDayBlocks } from './adviceBlocks';
 import type { RunSummary } from '../results/runStatistics';
 import { whoWins, WINS_ABOUT, type WhoWins } from '../results/whoWins';
 import { winRows } from './winBlocks';
-import type { SettingId } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from '../sweep/axis';
 import { cellAt, cellInWords, experimentOfCell, gridSize, placesOf, valuesOf } from '../sweep/grid';
 import { cellLossesInWords } from '../sweep/fileLoss';
-import { FEW_CALCULATED_SPURIOUS, FEW_SPURIOUS_ELECTIONS, kneesOf, type KneeCriterion } from '../sweep/knee';
+import {
+  FEW_CALCULATED_SPURIOUS,
+  FEW_SPURIOUS_ELECTIONS,
+  kneesOf,
+  timeoutAxis,
+  type KneeCriterion,
+} from '../sweep/knee';
 import { leftOutInWords } from '../sweep/leftOut';
 import { caveatsOf, gapsInWords, preferredCells, rangeAxis, whyNonePreferred } from '../sweep/preferredCells';
 import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
@@ -19,14 +24,6 @@ import type { Sweep } from '../sweep/sweep';
 import type { SweepCell, SweepData } from '../sweep/sweepData';
 import { linesWithEffect } from '../sweep/unusedAxes';
 import { blocksOf, facts, numbers, section, text, type Block, type Cell } from './blocks';
-
-/** The axes to search for the smallest timeout that keeps spurious elections rare, in order of preference. */
-const TIMEOUT_AXES: readonly SettingId[] = [
-  'electionTimeout',
-  'timeoutWidth',
-  'electionTimeoutMax',
-  'electionTimeoutMin',
-];
 
 /** The spurious election metrics to find a smallest safe timeout for, each with its criterion and section title. */
 const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
@@ -147,9 +144,7 @@ export function recommendedSection(
 /** Builds sections with the smallest timeout from which spurious elections stay rare, per combination of other axes. */
 export function kneeSections({ sweep, cells }: SweepData): Block[] {
   const { axes } = sweep;
-  const along =
-    TIMEOUT_AXES.map((id) => axes.findIndex(({ parameter }) => parameter === id)).find((axis) => axis >= 0) ??
-    -1;
+  const along = timeoutAxis(axes) ?? -1;
   const axis = axes[along];
   const lines = linesWithEffect(sweep, along);
   if (axis === undefined || lines.length === 0 || countsElections(sweep)) return [];

@@ -117,6 +117,7 @@ export const CLUSTER_SETTINGS = {
     flag: { group: 'Cluster', takes: '<n>' },
     listed: 'always',
     example: '3..9/2',
+    given: true,
     ...numberOf('servers', { unit: '', min: 1, max: MAX_NODES, step: 1, whole: true }),
     of: ({ cluster }) => cluster.nodes,
     apply: (nodes, experiment) => inCluster(experiment, { nodes }),

@@ -1,4 +1,5 @@
 import type { RunSummary } from '../results/runStatistics';
+import type { SettingId } from '../settings/settings';
 import type { SweepCell } from './sweepData';
 import { placesOf } from './grid';
 import { linesAlong } from './lines';
@@ -51,6 +52,20 @@ export const FEW_CALCULATED_SPURIOUS: KneeCriterion = {
   rateOf: ({ calculatedSpuriousPerDay: value = null }) => (value === null ? null : { value, high: value }),
   threshold: 1,
 };
+
+/** The settings of which larger values lower a rate of split votes or spurious elections, in order of preference. */
+const TIMEOUT_AXES: readonly SettingId[] = [
+  'electionTimeout',
+  'timeoutWidth',
+  'electionTimeoutMax',
+  'electionTimeoutMin',
+];
+
+/** Returns the index of the axis along which a rate can fall below a threshold, or null if no axis is a timeout. */
+export function timeoutAxis(axes: readonly SweepAxis[]): number | null {
+  const found = TIMEOUT_AXES.map((id) => axes.findIndex(({ parameter }) => parameter === id));
+  return found.find((axis) => axis >= 0) ?? null;
+}
 
 /**
  * Finds the knee along one axis for every combination of the other axes' values, in cell order.

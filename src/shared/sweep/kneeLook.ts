@@ -1,14 +1,14 @@
+import { inSeries } from '../basics/format';
 import type { RunSummary } from '../results/runStatistics';
-import { inSentence } from '../settings/setting';
 import type { SweepCell } from './sweepData';
-import { kneesOf, type KneeCriterion } from './knee';
+import { kneesOf, timeoutAxis, type KneeCriterion } from './knee';
 import { SETTINGS } from '../settings/settings';
 import type { SweepAxis } from './axis';
 import { drawsLines, type Arrangement } from './arrangement';
 import type { Metric } from '../results/metrics';
 import { preferredCells, rangeAxis, whyNonePreferred } from './preferredCells';
 import type { Sweep } from './sweep';
-import { axisLook } from './readings';
+import { labelOf } from './lines';
 import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
 import { linesWithEffect, unusedAxisInWords } from './unusedAxes';
 
@@ -37,7 +37,7 @@ export function kneeLook(
   const doubt = `; ${drawsLines(axes, arrangement) ? 'a diamond' : 'dashed'} where more trials could change the result`;
   if (ranges !== null && (unit === null || thresholds[unit] === null))
     return recommendedLook(sweep, cells, ranges, doubt);
-  const along = kneeAxis(axes, arrangement);
+  const along = unit === null ? kneeAxis(axes, arrangement) : (timeoutAxis(axes) ?? -1);
   const axis = axes[along];
   const criterion = criterionOf(metric, thresholds);
   if (axis === undefined || criterion === null) return NOTHING;
@@ -58,12 +58,12 @@ export function kneeLook(
       : NOTHING;
   }
   const each = outlined(axes, along);
-  const label = inSentence(axisLook(axis).label);
+  const label = nounOf(axis);
   const chance = knees.every(([, certain]) => certain) ? '' : doubt;
   const sentence =
     criterion.kind === 'least'
       ? `${each}: the ${label} with the lowest ${metric.name}${costly ? ` where ${price}` : ''}.`
-      : `${each}: the smallest ${label} from which the ${metric.name} stays at or below ${thresholdWords(unit ?? 'share', criterion.threshold)}${chance}.`;
+      : `${each}: the smallest ${label} that, like all larger ones, keeps the ${metric.name} at or below ${thresholdWords(unit ?? 'share', criterion.threshold)}${chance}.`;
   return {
     cells: new Map(knees),
     name: criterion.kind === 'least' ? 'lowest' : 'threshold crossing',
@@ -88,14 +88,14 @@ function recommendedLook(
   };
 }
 
+const nounOf = (axis: SweepAxis): string => (axis.parameter === 'nodes' ? 'cluster size' : labelOf(axis));
+
 function outlined(axes: readonly SweepAxis[], along: number): string {
-  const others = axes
-    .filter((_, i) => i !== along)
-    .map((other) => (other.parameter === 'nodes' ? 'cluster size' : inSentence(axisLook(other).label)));
-  return others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
+  const others = axes.filter((_, i) => i !== along).map(nounOf);
+  return others.length === 0 ? 'Outlined' : `Outlined for each ${inSeries(others)}`;
 }
 
-/** Picks the axis to search for the best value: the first of rows, columns and panels with a tunable setting. */
+/** Picks the axis to search for the lowest value: the first of rows, columns and panels with a tunable setting. */
 export function kneeAxis(axes: readonly SweepAxis[], { rows, columns, panels }: Arrangement): number {
   const chosen = (axis: number | null): axis is number => {
     const parameter = axis === null ? undefined : axes[axis]?.parameter;

@@ -3,7 +3,8 @@ import { arrange } from '../../../src/shared/sweep/arrangement';
 import { kneeLook, kneeAxis } from '../../../src/shared/sweep/kneeLook';
 import { METRICS, metricOf } from '../../../src/shared/results/metrics';
 import { DEFAULT_THRESHOLDS } from '../../../src/shared/sweep/thresholds';
-import { cell, summary, sweep } from './grid';
+import { sweepSchema } from '../../../src/shared/sweep/sweep';
+import { base, cell, summary, sweep } from './grid';
 
 const overMinimums = {
   ...sweep,
@@ -52,6 +53,32 @@ describe('the knee outlined on a heatmap', () => {
     },
   );
 
+  describe.each([
+    ['nodes', '3,5', 'cluster size'],
+    ['heartbeat', '20,40', 'heartbeat'],
+    ['preVote', 'off,on', 'PreVote'],
+    ['latency', '1,10', 'latency'],
+  ])('when %s is varied', (parameter, values, noun) => {
+    const lookOf = (id: 'calculatedSpurious' | 'p99', ...others: object[]) => {
+      const over = sweepSchema.parse({ base, axes: [{ parameter, values }, ...others] });
+      const cells = [0, 1, 2, 3]
+        .slice(0, 2 + 2 * others.length)
+        .map((i) => cell(i, { ...summary(0, 100, 200), calculatedSpuriousPerDay: 0.5 }, over));
+      return kneeLook(over, cells, arrange(over.axes), metricOf(id, METRICS), DEFAULT_THRESHOLDS);
+    };
+
+    it('is, for a rate, sought along the timeout and along nothing else', () => {
+      expect(
+        lookOf('calculatedSpurious', { parameter: 'timeoutWidth', values: '150,300' }).sentence,
+      ).toContain(`Outlined for each ${noun}: the smallest timeout range width`);
+      expect(lookOf('calculatedSpurious').cells.size).toBe(0);
+    });
+
+    it('is, for a time, named with a noun', () => {
+      expect(lookOf('p99').sentence).toBe(`Outlined: the ${noun} with the lowest p99 downtime.`);
+    });
+  });
+
   it('assumes no limit on split votes', () => {
     const cells = [0, 1, 2, 3, 4, 5].map((i) => cell(i, summary(0, 1000)));
     expect(kneeLook(overMinimums, cells, arrangement, split, DEFAULT_THRESHOLDS).cells.size).toBe(0);
@@ -99,7 +126,7 @@ describe('the knee outlined on a heatmap', () => {
         [2, true],
         [3, true],
       ]);
-      expect(look.sentence).toMatch(/stays at or below one per day\.$/);
+      expect(look.sentence).toMatch(/keeps the calculated spurious elections at or below one per day\.$/);
     });
   });
 });

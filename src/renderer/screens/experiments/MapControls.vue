@@ -22,6 +22,8 @@ const props = defineProps<{
   axes: readonly AxisLook[];
   metrics: readonly Metric[];
   shown: Metric;
+  /** Whether an axis is a timeout. A threshold marks nothing otherwise. */
+  variesTimeout: boolean;
 }>();
 const arrangement = defineModel<Arrangement>('arrangement', { required: true });
 const metric = defineModel<MetricId>('metric', { required: true });
@@ -65,7 +67,7 @@ const held = computed(() => {
         options: values.map((value, i) => ({ value: String(i), name: value })),
       };
 });
-const kneeUnit = computed(() => thresholdUnit(props.shown));
+const kneeUnit = computed(() => (props.variesTimeout ? thresholdUnit(props.shown) : null));
 const knees = computed(() =>
   kneeUnit.value === null
     ? []
@@ -138,7 +140,7 @@ function hold(value: string): void {
       :model-value="String(thresholds[kneeUnit])"
       label="Threshold"
       hide-label
-      tip="Marks the threshold crossing: the smallest value from which the rate stays at or below this threshold. Without one, a sweep over ranges marks the recommended range."
+      tip="Marks the threshold crossing: the smallest timeout from which the rate stays at or below this threshold. Without one, a sweep over ranges marks the recommended range."
       :options="knees"
       @update:model-value="setThreshold"
     />

@@ -7,6 +7,7 @@ import { gridSize } from '../../../shared/sweep/grid';
 import { sweepFigure } from '../../../shared/figures/sweepFigure';
 import CellReadout from './CellReadout.vue';
 import FailureTable from './FailureTable.vue';
+import { timeoutAxis } from '../../../shared/sweep/knee';
 import { kneeLook } from '../../../shared/sweep/kneeLook';
 import MapControls from './MapControls.vue';
 import { present, shownMetric, type Presentation } from '../../../shared/sweep/presentation';
@@ -95,6 +96,7 @@ const shown = computed(() => hovered.value ?? selected.value);
             :axes="axes"
             :metrics="metrics"
             :shown="metric"
+            :varies-timeout="timeoutAxis(sweepAxes) !== null"
             @update:arrangement="choose"
             @update:thresholds="choose({ thresholds: $event })"
             @update:metric="choose({ metric: $event })"
