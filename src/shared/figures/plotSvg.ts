@@ -1,15 +1,16 @@
 import { scaleOf, ticksOf } from './axis';
+import { DOT_PX } from './dots';
 import { keyOf, keySvg, ROW_PX } from './key';
 import { layerSvg } from './layerSvg';
 import { ink, type ColourName } from './look';
-import type { Plot } from './plot';
+import type { Layer, Plot } from './plot';
 import { element, shifted, type Drawing, type SvgElement } from './svg';
 import { CHARACTER_PX, LINE_HEIGHT_PX, text, tickLines } from './text';
 
 const EDGES = { left: 58, right: 18, rightAxis: 54, top: 10, bottom: 44 } as const;
 /** Width reserved for the y-axis title, including its padding. */
 const LABEL_PX = 30;
-/** Margin by which the clip area exceeds the axes, so that dots on an edge are not cut off. */
+/** Margin by which the clip area exceeds the plot's top and sides, so that strokes on an edge are not cut off. */
 const OVERHANG_PX = 5;
 
 /** Renders a plot with its legend above it. A legend of several rows makes the drawing taller. */
@@ -30,7 +31,11 @@ export function plotSvg(plot: Plot, width: number): Drawing {
   const label = { anchor: 'middle', colour: 'ink' } as const;
   const drawn = layers
     .filter(({ points }) => points.length > 0)
-    .flatMap((layer) => layerSvg(layer, { top, right, bottom, x, y: layer.onRight === true ? yRight : y }));
+    .map((layer) => {
+      const content = layerSvg(layer, { top, right, bottom, x, y: layer.onRight === true ? yRight : y });
+      const { around, below } = overhangOf(layer);
+      return clipped(content, left - around, top - around, right + around, bottom + below);
+    });
   const beneath = plot.beneath && plotSvg(plot.beneath, width);
   const body = [
     shifted(left, EDGES.top - 2, key.body),
@@ -40,12 +45,12 @@ export function plotSvg(plot: Plot, width: number): Drawing {
         text(line, left - 8, y(value) + 4 + (at - (length - 1) / 2) * LINE_HEIGHT_PX, { anchor: 'end' }),
       ),
     ]),
-    clipped(drawn, left, top, right, bottom),
     rule(`M${left} ${bottom}H${right}`, 'axis'),
     ...ticksOf(xAxis).flatMap((value) => [
       rule(`M${x(value)} ${bottom}v4`, 'axis'),
       text(xAxis.tick(value), x(value), bottom + 17, { anchor: 'middle' }),
     ]),
+    ...drawn,
     text(xAxis.label, (left + right) / 2, bottom + 36, label),
     text(yAxis.label, 13, (top + bottom) / 2, { ...label, upright: true }),
     ...(rightAxis === undefined
@@ -59,7 +64,14 @@ export function plotSvg(plot: Plot, width: number): Drawing {
   return { width, height: height + (beneath?.height ?? 0), body };
 }
 
-/** Clips content to the plot area with a nested `svg`. A clipPath would need an id, which could collide on a page. */
+/** Returns how far a layer may exceed the plot area, px. A marker on an axis needs its radius and its outline. */
+function overhangOf(layer: Layer): { around: number; below: number } {
+  if (layer.kind !== 'dots') return { around: OVERHANG_PX, below: 1 };
+  const reach = Math.ceil(layer.size ?? DOT_PX) + 2;
+  return { around: reach, below: reach };
+}
+
+/** Clips content to an area with a nested `svg`. A clipPath would need an id, which could collide on a page. */
 function clipped(
   content: SvgElement[],
   left: number,
@@ -67,7 +79,10 @@ function clipped(
   right: number,
   bottom: number,
 ): SvgElement {
-  const [x, y] = [left - OVERHANG_PX, top - OVERHANG_PX];
-  const [width, height] = [right - left + 2 * OVERHANG_PX, bottom - top + OVERHANG_PX];
-  return element('svg', { x, y, width, height, viewBox: `${x} ${y} ${width} ${height}` }, content);
+  const [width, height] = [right - left, bottom - top];
+  return element(
+    'svg',
+    { x: left, y: top, width, height, viewBox: `${left} ${top} ${width} ${height}` },
+    content,
+  );
 }
