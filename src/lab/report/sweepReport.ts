@@ -17,7 +17,7 @@ import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { remarksOnSettings } from '../../shared/sweep/settingRemarks';
 import { formatJson } from '../runs/jsonFile';
 import { loadSweep, sweepInfo } from '../sweep/library';
-import { readSweepFile, type SweepFile } from '../sweep/sweepFiles';
+import { readNamedSweep, type NamedSweepFile, type SweepFile } from '../sweep/sweepFiles';
 import { sweepAnswer } from '../../shared/sweep/answer';
 import { preferredCells } from '../../shared/sweep/preferredCells';
 import { thin } from '../../shared/basics/histogram';
@@ -30,7 +30,7 @@ import { AVAILABILITIES, AVAILABILITY_ABOUT } from '../../shared/results/availab
 import { failureTable, type FailureTable } from '../../shared/sweep/failureTable';
 
 export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 'damage'> {
-  readonly file: SweepFile;
+  readonly file: NamedSweepFile;
   readonly data: SweepData;
 }
 
@@ -38,7 +38,7 @@ export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 
 export async function readSweepReport(sweepsFolder: string, sweepId: string): Promise<SweepReport> {
   const [{ name, tags, note, damage }, file, data] = await Promise.all([
     sweepInfo(sweepsFolder, sweepId),
-    readSweepFile(sweepsFolder, sweepId),
+    readNamedSweep(sweepsFolder, sweepId),
     loadSweep(sweepsFolder, sweepId),
   ]);
   return { name, tags, note, damage, file, data };
@@ -163,8 +163,8 @@ function settingsSection({ host, versions }: SweepFile, { sweep }: SweepData): B
   );
 }
 
-function repeatSection({ sweepId, sweep, versions }: SweepFile): Block | null {
-  const fileName = `${sweepId}.json`;
+function repeatSection({ stem, sweep, versions }: NamedSweepFile): Block | null {
+  const fileName = `${stem}.json`;
   return section(
     'How to reproduce',
     text(

@@ -4,7 +4,7 @@ import type { SweepCellRequest } from '../../shared/sweep/sweepData';
 import { exportRun, type MakeReport } from '../runs/exportRun';
 import { openRun, type OpenRun } from '../runs/openRun';
 import type { OutgoingFile } from '../runs/outgoingFile';
-import { cellRunId, CELLS_FOLDER, sweepFolderOf } from './sweepFiles';
+import { cellRunId, CELLS_FOLDER, readNamedSweep, sweepFolderOf } from './sweepFiles';
 
 const cellsOf = (sweepsFolder: string, sweepId: string): string =>
   join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
@@ -22,5 +22,6 @@ export async function exportSweepCell(
 ): Promise<OutgoingFile> {
   const cells = cellsOf(sweepsFolder, sweepId);
   const file = await exportRun(cells, { runId: cellRunId(cell), kind }, makeReport);
-  return { ...file, fileName: `${sweepId}-${file.fileName}` };
+  const { stem } = await readNamedSweep(sweepsFolder, sweepId);
+  return { ...file, fileName: `${stem}-${file.fileName}` };
 }

@@ -40,6 +40,7 @@ import { planCells } from './plan';
 import {
   cellRunId,
   CELLS_FOLDER,
+  readNamedSweep,
   readStand,
   readSweepFile,
   requireSweep,
@@ -191,8 +192,8 @@ export async function exportSweep(
   makeReport: MakeSweepReport,
 ): Promise<OutgoingFile> {
   const { sweepId, kind } = request;
-  const file = await readSweepFile(sweepsFolder, sweepId);
-  const { sweep } = file;
+  const file = await readNamedSweep(sweepsFolder, sweepId);
+  const { sweep, stem } = file;
   switch (kind) {
     case 'cells':
     case 'compact': {
@@ -202,17 +203,16 @@ export async function exportSweep(
         file,
         kind === 'cells' ? formatCells : formatCompactCells,
       );
-      return outgoingFile(`${sweepId}-${kind}.csv`, MIME_TYPES.csv, table);
+      return outgoingFile(`${stem}-${kind}.csv`, MIME_TYPES.csv, table);
     }
     case 'trials': {
       const folder = join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
-      const { name = file.name } = await readAbout(sweepFolderOf(sweepsFolder, sweepId));
-      return outgoingFile(`${sweepId}-trials.csv`, MIME_TYPES.csv, allTrials(folder, { ...file, name }));
+      return outgoingFile(`${stem}-trials.csv`, MIME_TYPES.csv, allTrials(folder, file));
     }
     case 'sweep':
-      return textFile(`${sweepId}.json`, MIME_TYPES.json, formatJson(definitionOf(sweep)));
+      return textFile(`${stem}.json`, MIME_TYPES.json, formatJson(definitionOf(sweep)));
     case 'report':
-      return textFile(`${sweepId}.html`, MIME_TYPES.html, makeReport(sweepsFolder, request));
+      return textFile(`${stem}.html`, MIME_TYPES.html, makeReport(sweepsFolder, request));
   }
 }
 

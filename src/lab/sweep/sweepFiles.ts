@@ -5,7 +5,8 @@ import { plainLine } from '../../shared/basics/plainLine';
 import { measuredStallsSchema } from '../../shared/delays/measuredStalls';
 import { storedSweepSchema } from '../../shared/migrations/sweep';
 import type { Sweep } from '../../shared/sweep/sweep';
-import { isFolderName, SWEEP_FILES } from '../runs/folder';
+import { readAbout } from '../runs/about';
+import { isFolderName, runIdOf, SWEEP_FILES } from '../runs/folder';
 import { isResult } from '../runs/recognise';
 import { readJson } from '../runs/jsonFile';
 import type { RecordedBy } from '../runs/recorder';
@@ -82,6 +83,19 @@ export async function readSweepFile(sweepsFolder: string, sweepId: string): Prom
   if (file === 'missing') throw noSuchSweep(sweepsFolder, sweepId);
   if (file !== 'damaged') return file;
   throw new LabError('bad-file', `${path} is damaged or from another version of Raft Lab.`);
+}
+
+export interface NamedSweepFile extends SweepFile {
+  /** The start of the names of exported files: the sweep's ID or, after a renaming, its start time and new name. */
+  readonly stem: string;
+}
+
+/** Reads a sweep's file with the name that the user gave the sweep last. @throws LabError as `readSweepFile` */
+export async function readNamedSweep(sweepsFolder: string, sweepId: string): Promise<NamedSweepFile> {
+  const file = await readSweepFile(sweepsFolder, sweepId);
+  const { name = file.name } = await readAbout(sweepFolderOf(sweepsFolder, sweepId));
+  const stem = name === file.name ? sweepId : runIdOf(new Date(file.startedAt), name);
+  return { ...file, name, stem, sweep: { ...file.sweep, name } };
 }
 
 /** Reads a sweep's progress.json, or returns null if it is missing or damaged. */

@@ -13,11 +13,12 @@ import {
   loadSweepCell,
   relabelSweep,
 } from '../../../src/lab/sweep/library';
+import { exportSweepCell } from '../../../src/lab/sweep/exportCell';
 import { runSweep } from '../../../src/lab/sweep/runSweep';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { deleteSweep, restoreSweep } from '../../../src/lab/sweep/library';
 import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
-import type { SweepExportKind } from '../../../src/shared/sweep/sweepData';
+import { sweepExportKindSchema, type SweepExportKind } from '../../../src/shared/sweep/sweepData';
 import { requireWellFormed } from '../../markup';
 import { folderForTest } from '../../folders';
 import { sweepAnswer } from '../../../src/shared/sweep/answer';
@@ -246,6 +247,24 @@ describe('a simulated sweep', () => {
     await expect(relabelSweep(folder, { sweepId: 'none', pinned: true })).rejects.toThrow(
       /There is no sweep/,
     );
+  });
+
+  it('has its new name in every exported file, and in the files’ names', async () => {
+    const log = await SweepLog.create(folder, sweepOf({ name: 'Draft', stop: { trials: 5 } }), '1.2.3');
+    await runSweep(log, { spawner: NO_NODES, signal: NEVER });
+    const { sweepId } = log;
+    await relabelSweep(folder, { sweepId, name: 'Wide area' });
+    const report = async () => sweepReportPage(await readSweepReport(folder, sweepId));
+    const files = await Promise.all([
+      ...sweepExportKindSchema.options.map((kind) => exportSweep(folder, { sweepId, kind }, report)),
+      exportSweepCell(folder, { sweepId, cell: 0, kind: 'trials' }, report),
+    ]);
+    for (const file of files) {
+      expect(file.fileName).toContain(sweepId.replace('draft', 'wide-area'));
+      const content = (await Array.fromAsync(file.open(), String)).join('');
+      // The ID never changes, because it joins the tables of cells and trials.
+      expect(content.replaceAll(sweepId, '')).not.toMatch(/draft/i);
+    }
   });
 
   it('disappears from the list when deleted, and is restored intact', async () => {

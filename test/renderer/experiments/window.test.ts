@@ -1,6 +1,7 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { nextTick } from 'vue';
+import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
 import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';
 
@@ -287,6 +288,20 @@ describe('the Experiments screen', () => {
     await click(button('Pin Servers'));
     expect(button('Pin Servers').getAttribute('aria-pressed')).toBe('true');
     expect(text()).not.toContain('No sweeps match your search');
+  });
+
+  it('edits and saves a renamed sweep under its new name', async () => {
+    const { button, field, pass, text } = await experiments();
+    await click(button('What do more servers cost?'));
+    await pass(1500);
+    const sweeps = useSweepStore();
+    await sweeps.relabel({ sweepId: sweeps.open!.sweepId, name: 'Servers' });
+    await click(button(/^Save$/));
+    await click(button('Sweep file…'));
+    await expect.poll(text).toMatch(/raft-lab sweep servers\.yaml.*name: Servers/);
+    await click(button('Close'));
+    await click(button(/^Edit$/));
+    expect(field('Name').value).toBe('Servers');
   });
 
   it('draws a line per latency, whose cells are reachable by keyboard, and exports the report as it is drawn', async () => {

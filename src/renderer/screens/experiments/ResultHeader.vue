@@ -34,6 +34,7 @@ const actions = useActions();
 const fileOpen = ref(false);
 const labelsOpen = ref(false);
 const info = computed(() => sweeps.infoOf(props.view.sweepId));
+const named = computed(() => ({ ...props.view.sweep, name: sweeps.nameOf(props.view) }));
 const { saveChart } = useSaving();
 
 const running = computed(() => props.view.state === 'running');
@@ -58,13 +59,13 @@ function describeProgress(): string {
 }
 
 function change(): void {
-  form.write(props.view.sweep);
+  form.write(named.value);
   sweeps.close();
 }
 </script>
 
 <template>
-  <SweepHeader back="All experiments" :name="sweeps.nameOf(view)" @back="sweeps.close()">
+  <SweepHeader back="All experiments" :name="named.name" @back="sweeps.close()">
     <template #state>
       <SweepProgressBar v-if="running" :view="view" />
       <span v-else class="faint truncate" :class="{ 'error-text': view.state === 'failed' }" role="status">{{
@@ -125,6 +126,6 @@ function change(): void {
       <MenuItem :icon="FileCode" @select="fileOpen = true">Sweep file…</MenuItem>
     </UiMenu>
     <SweepLabelsDialog v-if="info !== null" v-model:open="labelsOpen" :info="info" />
-    <SweepFileDialog v-model:open="fileOpen" :sweep="view.sweep" />
+    <SweepFileDialog v-model:open="fileOpen" :sweep="named" />
   </SweepHeader>
 </template>
