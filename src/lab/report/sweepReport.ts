@@ -2,15 +2,12 @@ import { sweepFigure } from '../../shared/figures/sweepFigure';
 import { capitalised, count, plural } from '../../shared/basics/format';
 import type { SweepCell, SweepData, SweepInfo } from '../../shared/sweep/sweepData';
 import { present, shownMetric } from '../../shared/sweep/presentation';
-import { cappedInSweep } from '../../shared/sweep/cappedCells';
 import { baseFacts, sweepAssumptions } from '../../shared/sweep/baseFacts';
 import { kneeLook } from '../../shared/sweep/kneeLook';
 import type { Metric } from '../../shared/results/metrics';
 import { code, facts, figure, folded, lead, section, text, type Block } from '../../shared/blocks/blocks';
 import { cellsTable, failedCellBlocks, winnersSection } from '../../shared/blocks/sweepBlocks';
-import { remarksOnSweep } from '../../shared/blocks/machineRemarks';
-import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
-import { skippedInSweep } from '../../shared/experiment/skippedFaults';
+import { warningsOnSweep } from '../../shared/blocks/sweepCaption';
 import { axisLook, axisTitle, headlinesOf } from '../../shared/sweep/readings';
 import { machinesInWords } from '../../shared/sweep/machines';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
@@ -84,10 +81,7 @@ export function sweepReportPage(
         : [failureTables(failures, cells), failuresSection(failures)],
       text([
         ...(answer ? [] : remarksOnSettings(sweep)),
-        cappedInSweep(sweep, cells),
-        unknownOutcomesInSweep(cells),
-        ...skippedInSweep(cells),
-        ...remarksOnSweep(data),
+        ...warningsOnSweep(data),
         ...machinesInWords(machines),
       ]),
       failures === null && others.map((metric) => section(capitalised(metric.name), figureOf(metric))),

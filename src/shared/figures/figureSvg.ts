@@ -15,7 +15,10 @@ const CAPTION = { character: 6.3, line: 16 } as const;
 const MAP = { row: 36, around: 130, panelsAcross: 3 } as const;
 
 /** Renders a figure as a standalone SVG on white. Reports omit `heading`, because they add a caption. */
-export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about' | 'sources'>): string {
+export function figureSvg(
+  figure: Figure,
+  heading?: Pick<Chart, 'title' | 'about' | 'sources' | 'caption'>,
+): string {
   const drawing =
     'panels' in figure
       ? mapSvg(figure, {
@@ -28,7 +31,8 @@ export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about
         ? figure.draw(WIDTH)
         : plotSvg(figure, WIDTH);
   const width = Math.max(WIDTH, drawing.width);
-  const above = heading && headingSvg(heading.title, captionOf(heading), width - 2 * MARGIN_PX);
+  const above =
+    heading && headingSvg(heading.title, heading.caption?.() ?? [captionOf(heading)], width - 2 * MARGIN_PX);
   const top = above?.height ?? 0;
   const size = { width, height: top + drawing.height };
   const font = { 'font-family': FONT, 'font-size': TEXT_PX, 'font-variant-numeric': 'tabular-nums' };
@@ -43,9 +47,9 @@ export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about
   );
 }
 
-function headingSvg(title: string, caption: string, room: number): Omit<Drawing, 'width'> {
+function headingSvg(title: string, paragraphs: readonly string[], room: number): Omit<Drawing, 'width'> {
   const titleLines = linesOf(title, room / TITLE.character);
-  const captionLines = linesOf(caption, room / CAPTION.character);
+  const captionLines = paragraphs.flatMap((words) => linesOf(words, room / CAPTION.character));
   const captionTop = 7 + titleLines.length * TITLE.line;
   return {
     height: captionTop + captionLines.length * CAPTION.line + 10,

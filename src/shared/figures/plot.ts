@@ -129,6 +129,8 @@ export type Chart<Drawn extends Figure = Plot> = Drawn & {
   readonly title: string;
   /** The subtitle. In an exported image it starts the caption, which goes on with `sources`. */
   readonly about: string;
+  /** The paragraphs of an exported image's caption, if `about` and `sources` do not say enough. */
+  readonly caption?: () => readonly string[];
   readonly sources: () => readonly Source[];
   readonly data: () => ChartData;
   /** If true, the on-screen data table samples the named layers instead of listing the rows of `data`. */

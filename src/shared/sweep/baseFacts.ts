@@ -74,6 +74,22 @@ const NOT_ASSUMPTIONS = (['kind', 'nodes', 'electionTimeout', 'heartbeat', 'loss
   (id) => SETTINGS[id].path,
 );
 
+/** The settings that `sweepAssumptions` leaves to `fixedDesign`. */
+const DESIGN = new Set(
+  (['kind', 'nodes', 'electionTimeout', 'electionTimeoutMin', 'timeoutWidth', 'heartbeat'] as const).map(
+    (id) => inSentence(SETTINGS[id].label),
+  ),
+);
+
+/** Returns phrases for the kind of trial, the nodes, the timeouts and the heartbeat, as far as a sweep holds them constant. */
+export function fixedDesign(sweep: Sweep): string[] {
+  const { kind, nodes } = SETTINGS;
+  return baseFacts(sweep).flatMap(([name, value]) => {
+    const phrased = [kind, nodes].find(({ label }) => inSentence(label) === name);
+    return DESIGN.has(name) ? (phrased?.phrase(sweep.base) ?? `${name} ${value}`) : [];
+  });
+}
+
 /** Returns the network, the load and the phrases of `assumptionsInWords` that hold in every cell, and any assumed write rate. */
 export function sweepAssumptions(sweep: Sweep): string[] {
   const { base, scaled } = withFailureSettings(sweep);

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
+import { sweepCaption } from '../../../shared/blocks/sweepCaption';
 import { sweepAnswer } from '../../../shared/sweep/answer';
 import { cappedInSweep } from '../../../shared/sweep/cappedCells';
 import { failureTable } from '../../../shared/sweep/failureTable';
@@ -39,16 +40,12 @@ const knee = computed(() =>
   kneeLook(props.view.sweep, props.view.cells, chosen.value, metric.value, chosen.value.thresholds),
 );
 const failures = computed(() => failureTable(props.view.sweep));
-const chart = computed(() =>
-  sweepFigure({
-    name: sweeps.nameOf(props.view),
-    sweep: props.view.sweep,
-    cells: props.view.cells,
-    arrangement: chosen.value,
-    metric: metric.value,
-    knee: knee.value,
-  }),
-);
+const chart = computed(() => {
+  const { sweep, cells, state } = props.view;
+  const drawn = { sweep, cells, arrangement: chosen.value, metric: metric.value, knee: knee.value };
+  const figure = sweepFigure({ ...drawn, name: sweeps.nameOf(props.view) });
+  return { ...figure, caption: () => sweepCaption(drawn, figure.about, state === 'done') };
+});
 const answer = computed(() => {
   const { sweepId, sweep, cells, state, trialsDone } = props.view;
   if (state === 'running' || sweeps.waits(sweepId))
