@@ -9,7 +9,12 @@ import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import { draftOf, readDraft, type DraftReading } from '../../state/experiments/draft';
-import { SWEEP_PRESETS, sweepFor, type SweepPreset } from '../../state/experiments/sweepPresets';
+import {
+  SWEEP_PRESETS,
+  sweepFor,
+  takenFromLive,
+  type SweepPreset,
+} from '../../state/experiments/sweepPresets';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useToastStore } from '../../state/view/toastStore';
@@ -47,9 +52,10 @@ const cards = SWEEP_PRESETS.map((preset) => ({ ...preset, usual: sweepSchema.par
 /** Only the size of a question about failures depends on the cluster. */
 const presets = computed(() =>
   cards.map(({ usual, ...preset }) => {
-    if (!hasFailures(usual)) return { ...preset, ...sizeOf(usual), tip: CRASHES_TIP };
+    const fromLive = takenFromLive(preset, tuning.wanted).join(', ');
+    if (!hasFailures(usual)) return { ...preset, ...sizeOf(usual), fromLive, tip: CRASHES_TIP };
     const sweep = sweepOnLive(preset).sweep ?? usual;
-    return { ...preset, ...sizeOf(sweep), tip: failuresTip(sweep) };
+    return { ...preset, ...sizeOf(sweep), fromLive, tip: failuresTip(sweep) };
   }),
 );
 
@@ -66,7 +72,9 @@ function start(preset: SweepPreset): void {
       <UiTip :text="sweeps.blocked ?? sweeps.waitsFor ?? preset.tip">
         <button type="button" class="run" :aria-disabled="sweeps.blocked !== null" @click="start(preset)">
           <strong>{{ preset.question }}</strong>
-          <span class="about small soft">{{ preset.about }}</span>
+          <span class="about small soft"
+            >{{ preset.about }} <span class="from-live">From Live: {{ preset.fromLive }}.</span></span
+          >
           <span class="size flex-row small faint"
             ><Play :size="12" fill="currentColor" aria-hidden="true" /><span
               ><span class="grid">{{ preset.grid }}</span>{{ preset.size }}</span
@@ -141,6 +149,13 @@ strong {
 
 .about {
   line-height: 1.42;
+}
+
+.from-live {
+  display: block;
+  margin-top: 3px;
+  color: var(--text);
+  overflow-wrap: anywhere;
 }
 
 .size {

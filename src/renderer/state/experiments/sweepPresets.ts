@@ -9,6 +9,8 @@ import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { asBuiltIn, withLiveCluster } from '../../../shared/predict/liveCluster';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { MetricId } from '../../../shared/results/metrics';
+import { METHOD_PATHS, nameResults } from '../../../shared/results/naming';
+import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
 import { supports } from './systemSupport';
 
 export interface SweepPreset {
@@ -21,11 +23,13 @@ export interface SweepPreset {
   readonly sweep: SweepInput;
 }
 
+type LiveSweep = Omit<SweepInput, 'base'> & { readonly base: Experiment };
+
 /**
  * Returns a question's sweep for the cluster on Live. A question about crashes keeps its own network, which it varies or
  * states, and its own timeouts if it varies whole ranges. It has no clients, which would double its time.
  */
-export function sweepFor({ sweep }: SweepPreset, live: WantedCluster): SweepInput {
+export function sweepFor({ sweep }: SweepPreset, live: WantedCluster): LiveSweep {
   const base = baseExperimentSchema.parse(sweep.base);
   if (base.failure !== undefined) return withWholeCluster(sweep, base, live);
   const { latency, places, loss, electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = base.cluster;
@@ -43,8 +47,26 @@ export function sweepFor({ sweep }: SweepPreset, live: WantedCluster): SweepInpu
   return { ...sweep, base: withLiveCluster(base, cluster) };
 }
 
+/** The settings that a question about crashes keeps, whatever is set on Live. */
+const OWN_NETWORK = ['latency', 'places', 'loss'] as const;
+
+/** Returns phrases for the settings that a question takes from Live: the nodes, the range and all that are unusual. */
+export function takenFromLive(preset: SweepPreset, live: WantedCluster): readonly string[] {
+  const { base: experiment, axes } = sweepFor(preset, live);
+  const own = axes.flatMap(({ parameter }): SettingId[] => {
+    // A varied width starts from Live's minimum, and Live's range settles a tie.
+    if (parameter === 'timeoutWidth') return [];
+    return parameter === 'electionTimeout' ? [parameter, 'heartbeat'] : [parameter];
+  });
+  const stated = experiment.failure === undefined ? OWN_NETWORK : (['observe', 'load'] as const);
+  // Another system's timing does not carry over to the built-in nodes.
+  if (live.system !== experiment.system) own.push('electionTimeout');
+  const paths = [...own, ...stated, 'kind' as const].map((id) => SETTINGS[id].path);
+  return nameResults([{ experiment }], [...paths, ...METHOD_PATHS]).shared;
+}
+
 /** Gives a question about failures all of Live's cluster. Another system is measured, with the options that it has. */
-function withWholeCluster(sweep: SweepInput, base: Experiment, live: WantedCluster): SweepInput {
+function withWholeCluster(sweep: SweepInput, base: Experiment, live: WantedCluster): LiveSweep {
   const { system } = live;
   const engine = system === undefined ? 'simulation' : 'processes';
   return {
