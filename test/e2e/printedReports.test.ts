@@ -56,3 +56,31 @@ it.each([
     expect(x + width).toBeLessThanOrEqual(A4.width);
   }
 });
+
+it.each([
+  ['two settings', '--vary timeout-width=150,300 --vary nodes=3,5'],
+  [
+    'settings with long values',
+    '--vary nodes=3,5 --vary places=us-east+london+india,us-east+us-west+london --vary node-timeouts=A=100-140,A=100-140+B=1200-1400',
+  ],
+  [
+    'four settings, whose table is folded',
+    '--vary election-timeout=150-300,1500-3000 --vary nodes=3,5 --vary heartbeat=10%..40%/10 --vary loss=0,1%,2%,3%',
+  ],
+])('the report of a sweep over %s has whole tables, on screen and on paper', async (_, axes) => {
+  const path = `${folder}/tables.html`;
+  await raftLab(`report ${await stored(`sweep ${axes}`)} --out ${path}`);
+  const page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
+  await page.setContent(await readFile(path, 'utf8'));
+  const hidden = () =>
+    page.locator('.wide').evaluateAll((all) => all.filter((wide) => !wide.checkVisibility()).length);
+  const overflowPx = () =>
+    page
+      .locator('.wide')
+      .evaluateAll((all) => Math.max(...all.map((wide) => wide.scrollWidth - wide.clientWidth)));
+  expect(await overflowPx()).toBe(0);
+  // Letter paper is wider than A4.
+  await page.setViewportSize(A4);
+  await page.emulateMedia({ media: 'print' });
+  expect([await overflowPx(), await hidden()]).toEqual([0, 0]);
+});

@@ -57,7 +57,13 @@ thead th { border-bottom: 1px solid var(--rule); font-weight: 600; }
 thead:not(:has(th:not(:empty))) { display: none; }
 tbody tr + tr > * { border-top: 1px solid var(--line); }
 tbody th { width: 1%; padding-right: 28px; font-weight: 500; white-space: nowrap; }
-.numbers th + th, .numbers td { text-align: right; white-space: nowrap; }
+.numbers th + th, .numbers td { text-align: right; }
+.numbers td { white-space: nowrap; }
+table:has(th:nth-child(7)) :is(th, td) { white-space: normal; }
+table:has(th:nth-child(7)) :is(th, td):not(:last-child) { padding-right: 8px; }
+table:has(th:nth-child(7)) thead th { max-width: 9em; }
+table:has(th:nth-child(7)):not(.long) tbody th { width: auto; white-space: nowrap; }
+table:has(th:nth-child(8)) { font-size: 11px; }
 table small { display: block; }
 .long tbody th { width: 30%; white-space: normal; overflow-wrap: anywhere; }
 pre { margin: 10px 0 16px; padding: 12px 14px; background: var(--tint); border-radius: 4px; font: 12px/1.55 var(--mono); white-space: pre-wrap; overflow-wrap: anywhere; }
@@ -83,7 +89,9 @@ footer { margin-top: 44px; padding-top: 12px; border-top: 1px solid var(--line);
   table, figcaption, .figures, .facts { font-size: 8.8pt; }
   pre { padding: 8pt; border: 1px solid var(--line); background: none; font-size: 8pt; }
   .wide { overflow: visible; }
-  .numbers thead tr > th { white-space: normal; }
+  .wide:has(tr:nth-child(13)) { break-inside: auto; }
+  tr { break-inside: avoid; }
+  details::details-content { content-visibility: visible; }
   body > .wide { margin: 8pt 0; }
   body > .wide .long tbody th { width: auto; }
   body > .wide :is(th, td) { padding-block: 2pt; }
