@@ -94,8 +94,9 @@ export interface NamedSweepFile extends SweepFile {
 export async function readNamedSweep(sweepsFolder: string, sweepId: string): Promise<NamedSweepFile> {
   const file = await readSweepFile(sweepsFolder, sweepId);
   const { name = file.name } = await readAbout(sweepFolderOf(sweepsFolder, sweepId));
-  const stem = name === file.name ? sweepId : runIdOf(new Date(file.startedAt), name);
-  return { ...file, name, stem, sweep: { ...file.sweep, name } };
+  if (name === file.name) return { ...file, stem: sweepId };
+  const sweep = { ...file.sweep, name, base: { ...file.sweep.base, name } };
+  return { ...file, name, sweep, stem: runIdOf(new Date(file.startedAt), name) };
 }
 
 /** Reads a sweep's progress.json, or returns null if it is missing or damaged. */

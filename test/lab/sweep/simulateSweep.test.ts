@@ -250,7 +250,8 @@ describe('a simulated sweep', () => {
   });
 
   it('has its new name in every exported file, and in the files’ names', async () => {
-    const log = await SweepLog.create(folder, sweepOf({ name: 'Draft', stop: { trials: 5 } }), '1.2.3');
+    const base = { engine: 'simulation', name: 'Draft' };
+    const log = await SweepLog.create(folder, sweepOf({ name: 'Draft', base, stop: { trials: 5 } }), '1.2.3');
     await runSweep(log, { spawner: NO_NODES, signal: NEVER });
     const { sweepId } = log;
     await relabelSweep(folder, { sweepId, name: 'Wide area' });
