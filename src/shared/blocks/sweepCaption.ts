@@ -38,11 +38,11 @@ export function sweepCaption(
   // An answer names the assumptions and remarks on the settings itself.
   const fixed = [...fixedDesign(sweep), ...(answer ? [] : sweepAssumptions(sweep))];
   const paragraphs = [
-    [`${plural(trials, 'trial')} ${how}: ${fixed.join(', ')}.`, metric.about],
+    [capitalised(`${[...fixed, `${plural(trials, 'trial')} ${how}`].join(', ')}.`)],
     answer ? [answer.headline, answer.why] : remarksOnSettings(sweep),
     warningsOnSweep({ sweep, cells: known }),
-    [about],
-  ].map((sentences) => sentences.join(' '));
+    [metric.about, about],
+  ].map((sentences) => sentences.join(' ').trim());
   return [...paragraphs, termsExplained(paragraphs.join(' '))].filter((paragraph) => paragraph !== '');
 }
 

@@ -2,7 +2,7 @@ import { FONT, ink } from './look';
 import { mapSvg } from './mapSvg';
 import type { Chart, Figure } from './plot';
 import { plotSvg } from './plotSvg';
-import { element, shifted, svgText, type Drawing } from './svg';
+import { element, shifted, svgText, type Drawing, type SvgElement } from './svg';
 import { linesOf, text, TEXT_PX } from './text';
 import { captionOf } from './caption';
 
@@ -11,6 +11,7 @@ const MARGIN_PX = 16;
 /** The width of a character and the height of a line, px. The widths have room for a wider font than the intended one. */
 const TITLE = { character: 9.4, line: 20 } as const;
 const CAPTION = { character: 6.3, line: 16 } as const;
+const PARAGRAPH_GAP_PX = 6;
 /** Layout of an exported heat map: px per row of cells, px for labels and the legend, and panels per row. */
 const MAP = { row: 36, around: 130, panelsAcross: 3 } as const;
 
@@ -31,10 +32,12 @@ export function figureSvg(
         ? figure.draw(WIDTH)
         : plotSvg(figure, WIDTH);
   const width = Math.max(WIDTH, drawing.width);
-  const above =
-    heading && headingSvg(heading.title, heading.caption?.() ?? [captionOf(heading)], width - 2 * MARGIN_PX);
+  const room = width - 2 * MARGIN_PX;
+  const [caption = '', ...notes] = heading ? (heading.caption?.() ?? [captionOf(heading)]) : [];
+  const below = notesSvg(notes, room);
+  const above = heading && headingSvg(heading.title, caption, room);
   const top = above?.height ?? 0;
-  const size = { width, height: top + drawing.height };
+  const size = { width, height: top + drawing.height + below.height };
   const font = { 'font-family': FONT, 'font-size': TEXT_PX, 'font-variant-numeric': 'tabular-nums' };
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return svgText(
@@ -43,13 +46,14 @@ export function figureSvg(
       element('rect', { ...size, fill: ink('paper') }),
       ...(above?.body ?? []),
       shifted(0, top, drawing.body),
+      shifted(0, top + drawing.height, below.body),
     ]),
   );
 }
 
-function headingSvg(title: string, paragraphs: readonly string[], room: number): Omit<Drawing, 'width'> {
+function headingSvg(title: string, caption: string, room: number): Omit<Drawing, 'width'> {
   const titleLines = linesOf(title, room / TITLE.character);
-  const captionLines = paragraphs.flatMap((words) => linesOf(words, room / CAPTION.character));
+  const captionLines = linesOf(caption, room / CAPTION.character);
   const captionTop = 7 + titleLines.length * TITLE.line;
   return {
     height: captionTop + captionLines.length * CAPTION.line + 10,
@@ -60,4 +64,17 @@ function headingSvg(title: string, paragraphs: readonly string[], room: number):
       ...captionLines.map((line, at) => text(line, MARGIN_PX, captionTop + (at + 1) * CAPTION.line)),
     ],
   };
+}
+
+function notesSvg(paragraphs: readonly string[], room: number): Omit<Drawing, 'width'> {
+  const body: SvgElement[] = [];
+  let y = 0;
+  for (const paragraph of paragraphs) {
+    for (const line of linesOf(paragraph, room / CAPTION.character)) {
+      y += CAPTION.line;
+      body.push(text(line, MARGIN_PX, y));
+    }
+    y += PARAGRAPH_GAP_PX;
+  }
+  return { height: y === 0 ? 0 : y + PARAGRAPH_GAP_PX, body };
 }

@@ -129,7 +129,7 @@ export type Chart<Drawn extends Figure = Plot> = Drawn & {
   readonly title: string;
   /** The subtitle. In an exported image it starts the caption, which goes on with `sources`. */
   readonly about: string;
-  /** The paragraphs of an exported image's caption, if `about` and `sources` do not say enough. */
+  /** Replaces an exported image's caption. The first paragraph goes above the chart, and the others below it. */
   readonly caption?: () => readonly string[];
   readonly sources: () => readonly Source[];
   readonly data: () => ChartData;

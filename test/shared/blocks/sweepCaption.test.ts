@@ -28,7 +28,7 @@ describe('the caption of a sweep’s picture', () => {
     ['nodes', '3,5', 'election timeout 150–300 ms, heartbeat 30 ms'],
   ])('names what stays fixed while %s varies', (parameter, values, fixed) => {
     const [first] = sweepCaption(shown(parameter, values), '', true);
-    expect(first).toContain(`200 trials in simulation: leader crash, ${fixed}.`);
+    expect(first).toBe(`Leader crash, ${fixed}, 200 trials in simulation.`);
   });
 
   it('has the screen’s whole answer, with its warnings', () => {

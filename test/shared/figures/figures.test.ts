@@ -336,3 +336,15 @@ it('a picture draws a marker in each corner of its plot whole', () => {
   );
   expect(margins.map((px) => px > 8)).toEqual([true, true, true, true]);
 });
+
+it('a picture has the first paragraph of its own caption above the chart, and room for the others below', () => {
+  const axis = { label: 'axis', min: 0, max: 1, tick: () => '' };
+  const plot = { description: '', height: 200, x: axis, y: axis, layers: [] };
+  const heading = { title: 'Title', about: 'Unused.', sources: () => [] };
+  const svgs = [['First.'], ['First.', 'Second.']].map((all) =>
+    svgOf(plot, { ...heading, caption: () => all }),
+  );
+  const [short, long] = svgs.map((svg) => Number(/height="(\d+)"/.exec(svg)![1]));
+  expect(svgs[1]).toMatch(/Title.*First\..*axis.*Second\./s);
+  expect(long - short).toBeGreaterThan(16);
+});
