@@ -43,13 +43,16 @@ export async function bestRun(
   const others = all.filter((design) => !rivals.includes(design));
   const verdict = await storedVerdict(rivals, baseline.experiment, others, goals);
   if (verdict === null) return null;
+  const { winner, losers } = verdict;
+  // A run with too few trials may yet win.
+  if (winner === undefined && losers.length < rivals.length) return null;
   const { headline, why } = designVerdictInWords(verdict, { current, others });
   const isTrusted = verdict.doubts.length === 0;
   return {
     headline: `${headline}.`,
     why: sentences(why, onUnstatedTraits(verdict)),
     best: isTrusted ? idsOf(verdict.best) : [],
-    losers: isTrusted ? verdict.losers.map(({ range }) => range.id) : [],
+    losers: isTrusted ? idsOf(winner ? losers.map(({ range }) => range) : rivals) : [],
     unstable: idsOf(all.filter(({ risk }) => risk === 'unstable')),
     recommended: trustedWinner(verdict)?.id ?? null,
     isConfirmed: verdict.reason.kind === 'confirmed',

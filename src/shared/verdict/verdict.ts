@@ -57,7 +57,7 @@ export function reachVerdict<Range extends JudgedRange>(
   ranges: readonly Range[],
   subjects: Subjects = {},
 ): Verdict<Range> {
-  const judged = judgeRanges(ranges);
+  const judged = withoutAnyP99(ranges) ?? judgeRanges(ranges);
   const winner = winnerAmong(judged.best, subjects);
   const doubts = doubtsIn(judged, winner, subjects);
   return {
@@ -69,6 +69,13 @@ export function reachVerdict<Range extends JudgedRange>(
     conditions: { hardware: [], withoutTraits: winnerWithoutTraits(ranges, subjects) },
     subjects,
   };
+}
+
+/** Ranges that are all unstable need no p99 to lose, which their trials seldom give. Returns null for any others. */
+function withoutAnyP99<Range extends JudgedRange>(ranges: readonly Range[]): RangesVerdict<Range> | null {
+  return ranges.every(({ risk, p99 }) => risk === 'unstable' && p99.value === Infinity)
+    ? { best: [], losers: ranges.map((range) => ({ range, loss: 'unstable', to: [] })) }
+    : null;
 }
 
 /** Returns the ranges that a verdict has judged, which leaves out those with too few trials. */

@@ -50,12 +50,12 @@ export function verdictInWords<Range extends JudgedRange>(
 }
 
 /** Names a design in a sentence: "150–300 ms with PreVote". */
-function designInWords(range: string, differences: readonly string[]): string {
+function designInWords(range: string, differences: readonly string[], having = 'with'): string {
   if (differences.length === 0) return range;
   const lacking = differences.flatMap((phrase) => /^no (.*)/.exec(phrase)?.[1] ?? []);
   return lacking.length === differences.length
     ? `${range} without ${inSeries(lacking, 'or')}`
-    : `${range} with ${inSeries(differences)}`;
+    : `${range} ${having} ${inSeries(differences)}`;
 }
 
 /** Returns a function that names a range by its timeouts and design, and by its heartbeat too if another has that name. */
@@ -77,7 +77,7 @@ function headlineOf(
   switch (reason.kind) {
     case 'best':
     case 'confirmed':
-      return designInWords(`${nameOf(chosen)} is ${reason.kind}`, conditions.hardware);
+      return designInWords(`${nameOf(chosen)} is ${reason.kind}`, conditions.hardware, 'for');
     case 'alike':
       return `${nameOf(chosen)} ties with ${further.length === 0 ? nameOf(other) : plural(best.length - 1, noun)}`;
     case 'undecided':

@@ -80,21 +80,38 @@ it('designs get the verdict of Live: the best on the baseline’s hardware, and 
     await stored(300, 200, { cluster: { nodes: 7 } }),
   ]);
   expect([lead, ranges.best, ranges.losers]).toEqual([
-    '150–300 ms with PreVote is best.',
+    '150–300 ms with PreVote is best for 5 nodes.',
     [preVote],
     [plain],
   ]);
   expect(ranges.why).toMatch(/ With 7 nodes and no PreVote: a p99 200 ms shorter, for two more servers\.$/);
 });
 
+it('a quicker run with other traits does not win, and the verdict says for which it holds', async () => {
+  const blocking = { cluster: { blockingWrites: true } };
+  const runIds = [await stored(900, 600, blocking), await stored(300, 400, blocking), await stored(300, 200)];
+  const { ranges, lead } = await compared(runIds);
+  expect([lead, ranges.best]).toEqual(['150–300 ms is best for blocking writes.', [runIds[1]]]);
+});
+
+it('runs whose ranges are all unstable are told so, however few their trials', async () => {
+  const quick = { trials: 30, cluster: { electionTimeoutMinMs: 20, heartbeatMs: 10 } };
+  const runIds = [await stored(60, 100, quick), await stored(90, 100, quick)];
+  expect(await compared(runIds)).toMatchObject({
+    lead: 'No range is recommended.',
+    ranges: { losers: runIds },
+  });
+});
+
 it('the verdict follows the choice of clean trials', async () => {
   const runIds = [await stored(300, 200, { trials: 800, dirtyFromMs: 2000 }), await stored(900, 600)];
-  expect((await compared(runIds)).lead).toBe('150–900 ms is best.');
+  expect((await compared(runIds)).lead).toBe('150–900 ms is best, but in doubt.');
   expect((await compared(runIds, 'clean')).lead).toBe('150–300 ms is best.');
 });
 
 it.each([
   ['their network differs too', 900, { cluster: { loss: 0.01 } }],
+  ['their transport differs', 900, { cluster: { transport: 'tcp' } }],
   ['their hardware differs', 900, { cluster: { nodes: 3 } }],
   ['one was simulated', 900, { engine: 'simulation' }],
   ['their ranges are equal', 300, {}],

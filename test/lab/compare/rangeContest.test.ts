@@ -93,7 +93,7 @@ it.each([
     contest.add(ranges[0], [trialWith({ trial, clean, splitTerms: trial % 2 })]);
     contest.add(ranges[1], [trialWith({ trial, splitTerms: 0 })]);
   }
-  expect([contest.winner, contest.isInDoubt]).toEqual([ranges[1], isInDoubt]);
+  expect(contest.winner).toBe(isInDoubt ? undefined : ranges[1]);
 });
 
 it('equal ranges are never decided, and the tie has no winner to apply', () => {

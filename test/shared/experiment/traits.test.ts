@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { restated } from '../../../src/shared/experiment/liveSettings';
-import { clusterKey } from '../../../src/shared/pools/design';
 import { sameSetup, setupOf } from '../../../src/shared/pools/setup';
 import { experimentIn } from '../../main/cli/raftLab';
 
@@ -13,6 +12,5 @@ it.each([
 ])('a run with unstated traits counts for a cluster with %s: %s', (flags, counts) => {
   const live = setupOf(experimentIn(`--nodes 3 ${flags}`));
   expect(sameSetup(setupOf(run), live)).toBe(false);
-  expect(clusterKey(setupOf(run))).toBe(clusterKey(live));
   expect(sameSetup(setupOf(restated(run, live.settings)), live)).toBe(counts);
 });

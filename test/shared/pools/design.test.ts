@@ -8,7 +8,9 @@ const SITES = '--places us-east+london+frankfurt';
 it.each([
   ['', '--election-timeout 200-500 --heartbeat 50', true, true],
   ['', '--pre-vote --check-quorum', true, true],
-  ['', '--transport tcp --blocking-writes', true, true],
+  ['', '--transport udp --no-blocking-writes', true, true],
+  ['', '--blocking-writes', true, false],
+  ['', '--transport tcp', false, false],
   ['', '--nodes 3', true, false],
   ['', '--persist 5', true, false],
   ['', '--durability memory', true, false],

@@ -20,6 +20,7 @@ export const empty = summarise([], null);
 export const summary = (split: number, n: number, p99: number | null = null): RunSummary => ({
   ...empty,
   trials: n,
+  clean: n,
   splitVoteRate: wilson(split, n),
   downtimeMs: { ...empty.downtimeMs, p99 },
 });
