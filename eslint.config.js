@@ -46,6 +46,7 @@ export const folders = {
     'migrations',
     'pools',
     'blocks',
+    'report',
   ],
   lab: [
     'basics',

@@ -15,9 +15,9 @@ import { MIME_TYPES, textFile, type OutgoingFile } from '../runs/outgoingFile';
 import { runInfo } from '../runs/library';
 import { resultsInName } from '../../shared/results/exportName';
 import { givenNameOf } from '../../shared/results/runs/title';
-import { GLOSSARY } from './glossary';
+import { GLOSSARY } from '../../shared/report/glossary';
 import { pathArgument, shellLine } from './measureCommand';
-import { dayInWords, reportPage } from './reportPage';
+import { dayInWords, reportPage } from '../../shared/report/reportPage';
 
 export interface ComparisonReport {
   readonly comparison: Comparison;

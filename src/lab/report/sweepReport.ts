@@ -18,9 +18,9 @@ import { readNamedSweep, type NamedSweepFile, type SweepFile } from '../sweep/sw
 import { sweepAnswer } from '../../shared/sweep/answer';
 import { preferredCells } from '../../shared/sweep/preferredCells';
 import { thin } from '../../shared/basics/histogram';
-import { GLOSSARY } from './glossary';
+import { GLOSSARY } from '../../shared/report/glossary';
 import { sameToTheByte, withShortLines } from './howToRepeat';
-import { dayInWords, reportPage } from './reportPage';
+import { dayInWords, reportPage } from '../../shared/report/reportPage';
 import { failureTables } from '../../shared/blocks/failureBlocks';
 import { FAILURES } from '../../shared/cluster/failures';
 import { AVAILABILITIES, AVAILABILITY_ABOUT } from '../../shared/results/availability';

@@ -1,4 +1,4 @@
-import { reportPage } from '../../lab/report/reportPage';
+import { reportPage } from '../../shared/report/reportPage';
 import { count } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
 import { figure, lead, list, section, table, text, type Block, type Parts } from '../../shared/blocks/blocks';

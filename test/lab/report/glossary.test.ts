@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { GLOSSARY } from '../../../src/lab/report/glossary';
+import { GLOSSARY } from '../../../src/shared/report/glossary';
 
 /** The manual's terms for screens and files that no report describes. A report of failures explains their outcomes itself. */
 const IN_NO_REPORT = ['availability', 'learner', 'lesson', 'scenario', 'timeline', 'trace'];

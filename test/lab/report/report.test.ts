@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
-import { html } from '../../../src/lab/report/markup';
+import { html } from '../../../src/shared/report/markup';
 import { runReportPage } from '../../../src/lab/report/runPage';
 import { runReportOf, type RunReport } from '../../../src/lab/report/runReport';
 import { agreementOfRun } from '../../../src/lab/predict/runAgreement';

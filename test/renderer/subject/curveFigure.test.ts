@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { predictCurve } from '../../../src/lab/predict/choice/predictCurve';
 import { MAXIMUM } from '../../../src/renderer/state/subject/curveStore';
 import { scaleEndMs, snapped } from '../../../src/renderer/state/subject/timeoutScale';
-import { curveFigure } from '../../../src/renderer/widgets/curve/curveFigure';
+import { curveFigure } from '../../../src/renderer/state/subject/curveFigure';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { scaleOf } from '../../../src/shared/figures/axis';

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
-import { blockMarkup } from '../../../src/lab/report/blockMarkup';
-import { html } from '../../../src/lab/report/markup';
+import { blockMarkup } from '../../../src/shared/report/blockMarkup';
+import { html } from '../../../src/shared/report/markup';
 import { blocksOf, table } from '../../../src/shared/blocks/blocks';
 import { blocksAsText } from '../../../src/terminal/io/blockLines';
 import { requireWellFormed } from '../../markup';

@@ -17,7 +17,7 @@ import PlotPair from '../charts/PlotPair.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
-import { curveFigure } from './curveFigure';
+import { curveFigure } from '../../state/subject/curveFigure';
 
 const curve = useCurveStore();
 const table = useTableStore();

@@ -1,4 +1,4 @@
-import { darkRules } from '../../shared/figures/look';
+import { darkRules } from '../figures/look';
 
 /** The report's inline style sheet, which needs no other file or script. Printing always uses the light theme. */
 export const REPORT_STYLE = `

@@ -1,6 +1,7 @@
-import { createHash } from 'node:crypto';
-import { blocksOf, type Block, type Parts } from '../../shared/blocks/blocks';
-import type { Labelled } from '../../shared/results/labels';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { blocksOf, type Block, type Parts } from '../blocks/blocks';
+import type { Labelled } from '../results/labels';
 import { blockMarkup } from './blockMarkup';
 import { html, trusted } from './markup';
 import { REPORT_STYLE } from './style';
@@ -18,7 +19,7 @@ export interface Report extends Partial<Pick<Labelled, 'tags' | 'note'>> {
 /** Content Security Policy: no requests, no scripts, and only the inline style sheet, allowed by its hash. */
 const POLICY = [
   "default-src 'none'",
-  `style-src 'sha256-${createHash('sha256').update(REPORT_STYLE).digest('base64')}'`,
+  `style-src 'sha256-${toBase64(sha256(new TextEncoder().encode(REPORT_STYLE)))}'`,
   "base-uri 'none'",
   "form-action 'none'",
 ].join('; ');

@@ -1,4 +1,4 @@
-import { escaped } from '../../shared/figures/svg';
+import { escaped } from '../figures/svg';
 
 /** A string that is already HTML. The `html` template tag inserts it verbatim and escapes all other strings. */
 export class Markup {

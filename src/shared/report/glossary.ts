@@ -1,5 +1,5 @@
-import { facts, section } from '../../shared/blocks/blocks';
-import { VERDICT_TERMS, type Term } from '../../shared/blocks/verdictTerms';
+import { facts, section } from '../blocks/blocks';
+import { VERDICT_TERMS, type Term } from '../blocks/verdictTerms';
 
 /** Terms and definitions for the report's glossary, matching docs/glossary.md and docs/measuring.md. */
 const WORDS: readonly Term[] = [

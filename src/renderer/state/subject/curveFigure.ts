@@ -6,7 +6,7 @@ import type { Chart, Layer, Plot, Source } from '../../../shared/figures/plot';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { count, duration, percent, percentTick, plural, rangeInWords } from '../../basics/format';
-import type { CurveAxis } from '../../state/subject/curveStore';
+import type { CurveAxis } from './curveStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { testedByPrediction, type Setup } from '../../../shared/pools/setup';
 import { trendOf, type Estimate } from './trend';

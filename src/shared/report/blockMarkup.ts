@@ -1,5 +1,5 @@
-import type { Block, Fact, Table, Value } from '../../shared/blocks/blocks';
-import { figureSvg } from '../../shared/figures/figureSvg';
+import type { Block, Fact, Table, Value } from '../blocks/blocks';
+import { figureSvg } from '../figures/figureSvg';
 import { html, trusted, type Content } from './markup';
 
 /** This file renders report blocks as HTML. Figures and tables are numbered by the style sheet. */
