@@ -1,5 +1,8 @@
 import type { JudgedComparison } from '../../shared/contract/calls';
 import { plural } from '../../shared/basics/format';
+import { same } from '../../shared/basics/same';
+import { goalsInWords } from '../../shared/blocks/designBlocks';
+import { USUAL_GOALS, type Goals } from '../../shared/predict/goals';
 import { code, figure, section, text } from '../../shared/blocks/blocks';
 import {
   comparedNumbers,
@@ -22,6 +25,7 @@ import { dayInWords, reportPage } from '../../shared/report/reportPage';
 export interface ComparisonReport {
   readonly comparison: Comparison;
   readonly trials: JudgedComparison['trials'];
+  readonly goals?: Goals | undefined;
   /** Creation time of the report, in UTC as ISO 8601. */
   readonly madeAt: string;
   readonly version: string;
@@ -33,7 +37,12 @@ export async function readComparisonReport(
   request: JudgedComparison,
   by: Pick<ComparisonReport, 'madeAt' | 'version'>,
 ): Promise<ComparisonReport> {
-  return { comparison: await compareRuns(runsFolder, request), trials: request.trials, ...by };
+  return {
+    comparison: await compareRuns(runsFolder, request),
+    trials: request.trials,
+    goals: request.goals,
+    ...by,
+  };
 }
 
 /** Exports the comparison report as an HTML file. It, or reading the file, throws LabError `no-such-run` or `bad-file`. */
@@ -49,7 +58,9 @@ export async function exportComparison(
   return textFile(fileName, MIME_TYPES.html, report.then(comparisonReportPage));
 }
 
-export function comparisonReportPage({ comparison, trials, madeAt, version }: ComparisonReport): string {
+export function comparisonReportPage(report: ComparisonReport): string {
+  const { comparison, trials, goals = USUAL_GOALS, madeAt, version } = report;
+  const hasGoals = comparison.ranges !== null && !same(goals, USUAL_GOALS);
   const { runs, baseline } = comparison;
   const total = runs.reduce((sum, run) => sum + run.trials, 0);
   // A sum would count the trials of a copy twice.
@@ -65,6 +76,7 @@ export function comparisonReportPage({ comparison, trials, madeAt, version }: Co
     about: [
       comparison.shared.length === 0 ? null : `${comparison.shared.join(' · ')}.`,
       `${plural(runIds.length, 'run')}${withTotal}${trials === 'clean' ? ', excluding contaminated trials' : ''}, compared with ${baselineName}.`,
+      hasGoals ? `Goals: ${goalsInWords(goals)}.` : null,
       ...pooled.map(({ label, runIds: { length } }) => `${label} pools ${length} equal runs.`),
     ],
     blocks: [
@@ -83,6 +95,7 @@ export function comparisonReportPage({ comparison, trials, madeAt, version }: Co
       section(
         'How to reproduce',
         text(pooled.length > 0 ? 'The command lists equal runs separately.' : null),
+        text(hasGoals ? 'The command knows of no goals, so its verdict can differ.' : null),
         text('On the machine that stores these runs:'),
         code(shellLine([...command, ...(trials === 'clean' ? ['--clean'] : [])])),
       ),

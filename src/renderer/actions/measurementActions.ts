@@ -15,7 +15,7 @@ import { drawsSeed } from '../state/experiments/draft';
 import { useDraftStore } from '../state/experiments/draftStore';
 import { useSweepStore } from '../state/experiments/sweepStore';
 import { useDiagnosisStore } from '../state/diagnosis/diagnosisStore';
-import { useExportStore } from '../state/subject/exportStore';
+import { useExportStore, type Export } from '../state/subject/exportStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timelineStore';
@@ -63,12 +63,12 @@ export function measurementActions() {
     return `Compare with ${rivals.length === 1 ? nameOf(first) : plural(rivals.length, 'design')}`;
   }
 
-  const ofRanges = (nth: number): Omit<LabAction, 'id' | 'title' | 'about'> => ({
+  const ofRanges = (fileOf: () => Export | undefined): Omit<LabAction, 'id' | 'title' | 'about'> => ({
     group: 'Measure',
     keys: [],
     icon: Download,
-    blocked: () => (exports.ofLiveRanges.length === 0 ? 'No measured ranges are on screen.' : null),
-    run: () => void exports.ofLiveRanges[nth]?.save(),
+    blocked: () => (fileOf() ? null : 'No measured ranges are on screen.'),
+    run: () => void fileOf()?.save(),
   });
 
   /** Saves the main file. That of a diagnosis is for the latest inputs, unless the user leaves while it is calculated. */
@@ -152,14 +152,14 @@ export function measurementActions() {
     exportRanges: {
       id: 'exportRanges',
       title: 'Export comparison',
-      about: 'Saves the measured rows of the table as CSV.',
-      ...ofRanges(0),
+      about: 'Saves the table of designs as CSV.',
+      ...ofRanges(() => exports.ofLive.table),
     },
     exportRangeTrials: {
       id: 'exportRangeTrials',
       title: 'Export the trials of all ranges',
       about: 'Saves the trials of all measured ranges as one CSV, one row per trial.',
-      ...ofRanges(1),
+      ...ofRanges(() => exports.ofLive.trials),
     },
     stopMeasure: {
       id: 'stopMeasure',
@@ -215,7 +215,8 @@ export function measurementActions() {
     export: {
       id: 'export',
       get title() {
-        if (exports.primary === exports.ofLiveRanges[0]) return 'Export table';
+        if (exports.primary === exports.ofLive.table) return 'Export table';
+        if (subject.onScreen.type === 'advice') return 'Export report';
         if (view.screen === 'live' && exports.ofSubject.length > 0) return 'Export trials';
         return `Export ${exports.primary?.format ?? 'CSV'}`;
       },
@@ -242,6 +243,7 @@ export function measurementActions() {
         if (shown.type === 'none') return shown.why;
         if (shown.type === 'diagnosis') return 'Open an election in the list to see its timeline.';
         if (shown.type === 'watch') return 'A watch has no timelines.';
+        if (shown.type === 'advice') return 'There is no run on this screen.';
         if (shown.type !== 'run') return 'Open a single run or cell first.';
         return traced(shown.run).length === 0 ? 'No trial has a timeline yet.' : null;
       },

@@ -86,6 +86,16 @@ export function rowNameAmong(rows: readonly RangeRow[], row: RangeRow): string {
   return hasTwin && heartbeatMs !== undefined ? `${name}, heartbeat ${heartbeatMs} ms` : name;
 }
 
+/** Returns a row's place in the verdict as a word, such as "best"; '' if it has none. */
+export function meritOf(row: RangeRow, rows: readonly RangeRow[]): string {
+  const { standing, isRecommended, isCurrent, isConfirmed, meetsGoals } = row;
+  if (rows.some((one) => one.isConfirmed)) return isConfirmed === true ? 'confirmed' : '';
+  if (standing === 'tied') return 'option';
+  if (standing === 'best') return standing;
+  if (!isRecommended || isCurrent || rows.some((one) => one.standing !== undefined)) return '';
+  return meetsGoals === false ? 'nearest' : 'recommended';
+}
+
 /** Builds a row for each pool and each unmeasured design, in an order that does not depend on the current design. */
 export function rangeRows(
   pools: readonly Pool[],

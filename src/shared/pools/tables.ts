@@ -7,7 +7,7 @@ import { USUAL_GOALS, type Goals } from '../predict/goals';
 import { winnersInCsv, winnersOf } from '../results/wins';
 import { SETTING_COLUMNS, settingFields, withSettingColumns, type Tested } from '../settings/columns';
 import { rowName, type RangeRow, type Standing } from './rangeRows';
-import { NO_FAULTS, testedOnLive } from './setup';
+import { NO_FAULTS, testedByPrediction, testedOnLive, type Setup } from './setup';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
@@ -17,54 +17,96 @@ const IS_BEST: Readonly<Record<Standing, boolean | null>> = { best: true, tied: 
 /** The place of the version, which `versionedCsv` fills in. Newer columns follow it, so that no released one moves. */
 const VERSION: Row = { [VERSION_COLUMN]: null };
 
-/** @param goals the goals behind the verdict, which get columns unless they are the usual ones */
-export function rangesTable(rows: readonly RangeRow[], goals = USUAL_GOALS): CsvTable {
-  const hasRecommended = rows.some(({ isRecommended, measured }) => isRecommended && measured !== null);
-  return tableOf(
-    rows.flatMap((row) => {
-      const { detail, isCurrent, isRecommended, isRunning, measured, standing } = row;
-      if (measured === null) return [];
-      const { of, parts, name, startedAt, experiment, summary } = measured;
-      const { cluster } = experiment;
-      const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
-      const fields = {
-        // Replace en dashes, because a spreadsheet may not read the file as UTF-8.
-        label: rowName(row).replaceAll('–', '-'),
-        detail: [detail, isRunning && 'measuring'].filter(Boolean).join(', '),
-        best_measured: standing === undefined ? null : IS_BEST[standing],
-        recommended: hasRecommended ? isRecommended === true : null,
-        current: isCurrent ?? null,
-        timeout_width_ms: rounded(cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs),
-        trials: summary.trials,
-        clean: summary.clean,
-        capped: summary.capped,
-        split: splitVoteRate.successes,
-        split_vote_rate: splitVoteRate.value,
-        split_vote_rate_low_95: splitVoteRate.low,
-        split_vote_rate_high_95: splitVoteRate.high,
-        downtime_p50_ms: rounded(downtimeMs.p50),
-        downtime_p99_ms: rounded(downtimeMs.p99),
-        downtime_p99_low_95_ms: rounded(downtimeIntervals.p99.low),
-        downtime_p99_high_95_ms: rounded(downtimeIntervals.p99.high),
-        ...leadingSettings(measured),
-        ...settingsNamed(measured, 'crash_mode', 'faults'),
-        run_id: 'runId' in of ? of.runId : null,
-        sweep_id: 'runId' in of ? null : of.sweepId,
-        cell: 'runId' in of ? null : of.cell,
-        name,
-        started_at: startedAt,
-        pooled_runs: parts.map(({ id }) => id.replaceAll(/[% ]/g, encodeURIComponent)).join(' '),
-        ...predictedRow(row),
-        ...settingsNamed(measured, 'node_timeouts'),
-        wins: winnersInCsv(winnersOf(experiment, summary)),
-        ...settingsNamed(measured, 'persist'),
-        ...VERSION,
-        unstable: row.stability ? row.stability.risk === 'unstable' : (row.isUnstable ?? null),
-        ...(!same(goals, USUAL_GOALS) && goalColumns(row, goals)),
-      };
-      return { fields, tested: measured };
+/** The columns before and after the predicted figures, in a table without trials. */
+const BEFORE_FIGURES = ['label', 'source', 'recommended', 'current'];
+const AFTER_FIGURES = [
+  ...['unstable', 'system', 'nodes'],
+  ...['election_timeout_min_ms', 'election_timeout_max_ms', 'heartbeat_ms', 'node_timeouts', 'latency'],
+  ...['loss', 'pre_vote', 'check_quorum', 'persist', 'load', 'writes_per_second', 'stall', 'stalls_per_day'],
+  ...['transport', 'blocking_writes', VERSION_COLUMN],
+];
+
+/**
+ * Builds the table of designs. One that has only predicted rows leaves out the columns that trials would fill.
+ *
+ * @param goals the goals behind the verdict, which get columns unless they are the usual ones
+ * @param setup the cluster of the rows that are only predicted. Without it, they are left out.
+ * @throws Error with a message for the user if no row has figures
+ */
+export function rangesTable(rows: readonly RangeRow[], goals = USUAL_GOALS, setup?: Setup): CsvTable {
+  const known = rows.flatMap((row) => {
+    const { measured, settings, forecast } = row;
+    const tested =
+      measured ?? (setup && settings && forecast?.usual && testedByPrediction({ ...setup, settings }));
+    return tested ? { row, tested } : [];
+  });
+  if (known.length === 0) throw new Error('Nothing is measured or predicted for these settings.');
+  const hasRecommended = known.some(({ row }) => row.isRecommended);
+  const ofGoals = (row: RangeRow): Row => (same(goals, USUAL_GOALS) ? {} : goalColumns(row, goals));
+  const table = tableOf(
+    known.map(({ row, tested }) => {
+      const fields = { ...designColumns(row, tested, hasRecommended), ...ofGoals(row) };
+      return { fields, tested };
     }),
   );
+  const whole = {
+    columns: [...table.columns, 'source', 'doubt'],
+    rows: known.map(({ row: { measured, doubt = null } }, at) => [
+      ...(table.rows[at] ?? []),
+      measured === null ? 'predicted' : 'measured',
+      doubt && inAscii(doubt),
+    ]),
+  };
+  if (known.some(({ row }) => row.measured !== null)) return whole;
+  const figures = known.flatMap(({ row }) => Object.keys({ ...predictedRow(row), ...ofGoals(row) }));
+  return withColumns(whole, [...new Set([...BEFORE_FIGURES, ...figures, ...AFTER_FIGURES])]);
+}
+
+function withColumns({ columns, rows }: CsvTable, names: readonly string[]): CsvTable {
+  return { columns: names, rows: rows.map((row) => names.map((name) => row[columns.indexOf(name)] ?? null)) };
+}
+
+/** Replaces en dashes and apostrophes, because a spreadsheet may not read the file as UTF-8. */
+const inAscii = (words: string): string => words.replaceAll('–', '-').replaceAll('’', "'");
+
+function designColumns(row: RangeRow, tested: Tested, hasRecommended: boolean): Row {
+  const { detail, isCurrent, isRecommended, isRunning, measured, standing } = row;
+  const { of, parts = [], name = null, startedAt = null, summary } = measured ?? {};
+  const { cluster } = tested.experiment;
+  const { splitVoteRate, downtimeMs, downtimeIntervals } = summary ?? {};
+  return {
+    label: inAscii(rowName(row)),
+    detail: [detail, isRunning && 'measuring', measured === null && 'predicted'].filter(Boolean).join(', '),
+    best_measured: standing === undefined ? null : IS_BEST[standing],
+    recommended: hasRecommended ? isRecommended === true : null,
+    current: isCurrent ?? null,
+    timeout_width_ms: rounded(cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs),
+    trials: summary?.trials ?? null,
+    clean: summary?.clean ?? null,
+    capped: summary?.capped ?? null,
+    split: splitVoteRate?.successes ?? null,
+    split_vote_rate: splitVoteRate?.value ?? null,
+    split_vote_rate_low_95: splitVoteRate?.low ?? null,
+    split_vote_rate_high_95: splitVoteRate?.high ?? null,
+    downtime_p50_ms: rounded(downtimeMs?.p50),
+    downtime_p99_ms: rounded(downtimeMs?.p99),
+    downtime_p99_low_95_ms: rounded(downtimeIntervals?.p99.low),
+    downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high),
+    ...leadingSettings(tested),
+    ...settingsNamed(tested, 'crash_mode', 'faults'),
+    run_id: of && 'runId' in of ? of.runId : null,
+    sweep_id: of && 'sweepId' in of ? of.sweepId : null,
+    cell: of && 'cell' in of ? of.cell : null,
+    name,
+    started_at: startedAt,
+    pooled_runs: parts.map(({ id }) => id.replaceAll(/[% ]/g, encodeURIComponent)).join(' '),
+    ...predictedRow(row),
+    ...settingsNamed(tested, 'node_timeouts'),
+    wins: summary ? winnersInCsv(winnersOf(tested.experiment, summary)) : null,
+    ...settingsNamed(tested, 'persist'),
+    ...VERSION,
+    unstable: row.stability ? row.stability.risk === 'unstable' : (row.isUnstable ?? null),
+  };
 }
 
 function goalColumns({ meetsGoals, forecast }: RangeRow, goals: Goals): Row {
@@ -82,8 +124,8 @@ function predictedRow({ forecast, stability }: RangeRow): Row {
   const { usual, badDay } = forecast ?? {};
   return {
     predicted_split_vote_rate: significant(usual?.splitVotes),
-    predicted_downtime_p50_ms: rounded(usual?.p50DowntimeMs ?? null),
-    predicted_downtime_p99_ms: rounded(usual?.p99DowntimeMs ?? null),
+    predicted_downtime_p50_ms: rounded(usual?.p50DowntimeMs),
+    predicted_downtime_p99_ms: rounded(usual?.p99DowntimeMs),
     bad_day_split_vote_rate: significant(badDay?.splitVotes),
     bad_day_downtime_p99_ms: rounded(badDay?.p99DowntimeMs ?? null),
     bad_day_spurious_per_day: significant(badDay?.spuriousPerDay),
@@ -140,7 +182,7 @@ function leadingSettings(tested: Tested): Row {
   };
 }
 
-const rounded = (ms: number | null): number | null => (ms === null ? null : Number(ms.toFixed(3)));
+const rounded = (ms: number | null = null): number | null => (ms === null ? null : Number(ms.toFixed(3)));
 
 const significant = (value: number | undefined): number | null =>
   value === undefined ? null : Number(value.toPrecision(4));

@@ -77,7 +77,7 @@ it('a table that is exported before its verdict and predictions equals the compl
 it('an export during a measurement says that it lacks predictions', async () => {
   await lab.measure();
   await open(WIDER);
-  useExportStore().ofLiveRanges[0]!.save();
+  useExportStore().ofLive.table!.save();
   await pass();
   expect(useToastStore().toasts.map(({ text }) => text)).toEqual([
     'The exported table lacks some predictions. Nothing is simulated during a measurement.',

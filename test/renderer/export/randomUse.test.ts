@@ -133,9 +133,9 @@ const exportTable = step(
     );
     rows.sort((a, b) => a.nodes - b.nodes || a.maxMs - b.maxMs);
     tables.push({ cluster: useTuningStore().settings, rows, isPredicted: !lab.isMeasuring });
-    useExportStore().ofLiveRanges[0]!.save();
+    useExportStore().ofLive.table!.save();
   },
-  () => useExportStore().ofLiveRanges.length > 0,
+  () => useExportStore().ofLive.trials !== undefined,
 );
 
 const exportTrials = step(
@@ -293,8 +293,8 @@ it('files and figures belong to the settings that they name, and Undo reverts on
 it('the walks catch an export that reads the table after its wait', async () => {
   const readLate = () => {
     const table = useTableStore();
-    const { obtainRows } = table;
-    table.obtainRows = () => obtainRows().then(obtainRows);
+    const { obtain } = table;
+    table.obtain = () => obtain().then(obtain);
   };
   const property = ofWalks(async (replies, steps) => {
     await walk(replies, steps, readLate);

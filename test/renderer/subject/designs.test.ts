@@ -63,7 +63,7 @@ it('the histogram, the CSV and the report have the measured rows of the table', 
   await click(open.button(/^Enlarge$/));
   expect(textOf('[aria-label="Downtime"] .key')).toMatch(/5 nodes, PreVote, measured.*7 nodes, measured/);
   await open.press('Escape');
-  const rows = await useTableStore().obtainRows();
+  const rows = (await useTableStore().obtain()).rows;
   expect(rows.map(({ id, standing }) => [id, standing])).toEqual([
     [plain.runId, 'loses'],
     [preVote.runId, 'best'],

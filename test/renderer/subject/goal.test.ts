@@ -144,7 +144,7 @@ it('the exported table has the goal, and says which rows meet it', async () => {
   const runs = [storedRun(300, 58, 1000, 700), storedRun(500, 10, 1000, 460)];
   const { setGoal } = await live({ settings: FIRST_SETTINGS, runs });
   await setGoal('500');
-  const { columns, rows } = rangesTable(await useTableStore().obtainRows(), useMeasurementStore().goals);
+  const { columns, rows } = rangesTable((await useTableStore().obtain()).rows, useMeasurementStore().goals);
   const column = (name) => rows.map((row) => row[columns.indexOf(name)]);
   expect(['goal_downtime_p99_ms', 'all_goals_met', 'best_measured'].map(column)).toEqual([
     [500, 500],

@@ -100,7 +100,7 @@ describe('the table on Live', () => {
     ]);
     useSubjectStore().selectedId = run.runId;
     await pass(1500);
-    for (const rows of [useTableStore().rows, await useTableStore().obtainRows()])
+    for (const rows of [useTableStore().rows, (await useTableStore().obtain()).rows])
       expect(rows.map(({ id, stability }) => [id, stability?.risk])).toEqual([
         ['run-300', undefined],
         ['run-500', null],

@@ -4,6 +4,10 @@ import { computed } from 'vue';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { comparedNumbers, differenceBlocks } from '../../../shared/blocks/comparisonBlocks';
 import { comparedFigure, splitRatesFigure } from '../../../shared/figures/comparedFigure';
+import { same } from '../../../shared/basics/same';
+import { goalsInWords } from '../../../shared/blocks/designBlocks';
+import { USUAL_GOALS } from '../../../shared/predict/goals';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useComparisonStore } from '../../state/runs/comparisonStore';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
@@ -13,6 +17,7 @@ import RangeTable from '../../widgets/tuning/RangeTable.vue';
 import { LINE_HEIGHT_PX, tickLines } from '../../../shared/figures/text';
 
 const { baseline, trials, comparison, isPending, problem, rows } = storeToRefs(useComparisonStore());
+const measurement = useMeasurementStore();
 
 const WHICH = [
   { value: 'all' as const, name: 'all trials' },
@@ -58,6 +63,9 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
             />
           </div>
         </header>
+        <p v-if="comparison.ranges && !same(measurement.goals, USUAL_GOALS)" class="soft small">
+          With the goals on Live: {{ goalsInWords(measurement.goals) }}.
+        </p>
         <BlockList :blocks="differenceBlocks(comparison)" />
       </section>
       <ChartCard

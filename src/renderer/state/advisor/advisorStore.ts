@@ -52,7 +52,10 @@ export const useAdvisorStore = defineStore('advisor', () => {
     pending.value === null ? isComplete.value : same(pending.value, request.value),
   );
 
-  async function ask(): Promise<void> {
+  let asking = Promise.resolve();
+  const ask = (): Promise<void> => (asking = calculate());
+
+  async function calculate(): Promise<void> {
     cancelTimer();
     const question = request.value;
     if (lab.connection.kind !== 'connected' || question === null) return;
@@ -74,6 +77,15 @@ export const useAdvisorStore = defineStore('advisor', () => {
     } finally {
       if (pending.value === question) pending.value = null;
     }
+  }
+
+  /** Resolves to the whole answer for the form as it is at the time of the call. @throws Error if there is none */
+  async function obtain(): Promise<{ readonly advice: SystemAdvice; readonly tradeOff: TradeOff }> {
+    const question = request.value;
+    await (isAsked.value ? asking : ask());
+    if (advice.value === null || tradeOff.value === null || !same(advice.value.request, question))
+      throw new Error(problem.value ?? 'The calculation was stopped, or the inputs changed before it ended.');
+    return { advice: advice.value, tradeOff: tradeOff.value };
   }
 
   function cancelTimer(): void {
@@ -192,6 +204,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     membersWith,
     measureMembers,
     ask,
+    obtain,
     stop,
     open,
     adopt,

@@ -13,7 +13,7 @@ const PNG_URL_START = 'data:image/png;base64,';
 export type ChartFormat = 'png' | 'svg' | 'csv';
 
 /** Turns the description of a chart or table into a portable file name. */
-export function fileNameFor(description: string, format: ChartFormat): string {
+export function fileNameFor(description: string, format: ChartFormat | 'html'): string {
   return `${slug(description, LONGEST_NAME, 'chart')}.${format}`;
 }
 

@@ -6,12 +6,18 @@ import type { Chart, Layer, Plot, Source } from '../../../shared/figures/plot';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { count, duration, percent, percentTick, plural, rangeInWords } from '../../basics/format';
-import type { CurveAxis } from './curveStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { testedByPrediction, type Setup } from '../../../shared/pools/setup';
 import { trendOf, type Estimate } from './trend';
 
-interface Curve {
+export interface CurveAxis {
+  readonly label: string;
+  /** False for a system that derives its range from one timeout. */
+  readonly hasOwnMaximum: boolean;
+  readonly of: (timeouts: Timeouts) => number;
+}
+
+export interface Curve {
   readonly axis: CurveAxis;
   /** The end of the slider's scale, which the axis of maximum timeouts shares. */
   readonly endMs: number;

@@ -5,6 +5,7 @@ import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withFlush } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
+import type { Chart } from '../../../shared/figures/plot';
 import { sameCurve } from '../../../shared/pools/design';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
 import type { CurveLine } from '../../../shared/predict/curve';
@@ -21,20 +22,16 @@ import { useApplying } from '../tuning/useApplying';
 import { useToastStore } from '../view/toastStore';
 import { useViewStore } from '../view/viewStore';
 import type { Pool } from '../../../shared/pools/pool';
+import { curveChart, fragileUntilMs, hasTiming } from './curveChart';
+import type { CurveAxis } from './curveFigure';
+import type { LiveRecommendation } from './recommendation';
 import { useImprovementStore } from './improvementStore';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
-import { useTableStore } from './tableStore';
+import { useTableStore, type SettledTable } from './tableStore';
 import { scaleEndMs } from './timeoutScale';
 import { useLabAnswer } from './useLabAnswer';
 import { useVerdictStore } from './verdictStore';
-
-export interface CurveAxis {
-  readonly label: string;
-  /** False for a system that derives its range from one timeout. */
-  readonly hasOwnMaximum: boolean;
-  readonly of: (timeouts: Timeouts) => number;
-}
 
 export const MAXIMUM: CurveAxis = { label: 'maximum timeout', hasOwnMaximum: true, of: ({ maxMs }) => maxMs };
 const TIMEOUT: CurveAxis = { label: 'election timeout', hasOwnMaximum: false, of: ({ minMs }) => minMs };
@@ -43,6 +40,15 @@ const TIMEOUT: CurveAxis = { label: 'election timeout', hasOwnMaximum: false, of
 const MEASURED_AT = [0.2, 0.4, 0.6, 0.85, 1];
 /** Trials per point of the tuning curve. 400 trials without a split vote show that the rate is below 1%. */
 const TRIALS = { fast: 400, other: 100 };
+
+/** Returns the design that the verdict advises, or the recommended one if that has other switches; null if there is none. */
+function advisedOnCurve(
+  advised: ClusterSettings | null,
+  current: ClusterSettings,
+  recommendation: LiveRecommendation | null,
+): ClusterSettings | null {
+  return advised === null || sameCurve(advised, current) ? advised : (recommendation?.settings ?? null);
+}
 
 export const useCurveStore = defineStore('curve', () => {
   const lab = useLabStore();
@@ -69,12 +75,12 @@ export const useCurveStore = defineStore('curve', () => {
   const recommended = computed<Timeouts | null>((last) =>
     timeoutsOrNull(last, recommendation.recent?.settings),
   );
-  /** The range that the verdict advises, or the recommended one if it advises other switches; null if there is none. */
-  const advised = computed<Timeouts | null>((last) => {
-    const design = verdicts.judgement.advised;
-    const isOnThisCurve = design === null || sameCurve(design, tuning.healthy.settings);
-    return timeoutsOrNull(last, isOnThisCurve ? design : recommendation.recent?.settings);
-  });
+  const advised = computed<Timeouts | null>((last) =>
+    timeoutsOrNull(
+      last,
+      advisedOnCurve(verdicts.judgement.advised, tuning.healthy.settings, recommendation.recent),
+    ),
+  );
 
   /** The end of the scale that the slider and the curves share, ms. A drag does not change it. */
   const endMs = computed<number>((last) => {
@@ -105,16 +111,57 @@ export const useCurveStore = defineStore('curve', () => {
   );
   /** The minimum and heartbeat of the curve. */
   const timing = computed(() => line.value[0] ?? recommended.value ?? current.value);
-  const fragileUntilMs = (minMs: number): number =>
-    minMs + Math.min(minMs, recommendation.recent?.fragileWidthMs ?? 0);
-  const isOnCurve = ({ minMs, heartbeatMs }: Timeouts): boolean =>
-    heartbeatMs === timing.value.heartbeatMs && (tuning.system !== undefined || minMs === timing.value.minMs);
+  const isOnCurve = (range: Timeouts): boolean => hasTiming(range, timing.value, axis.value ?? MAXIMUM);
   const points = computed<Pool[]>((last) =>
     share(
       last,
       ranges.points.filter(({ experiment }) => isOnCurve(timeoutsOf(experiment.cluster))),
     ),
   );
+
+  const chart = computed(() =>
+    curveChart({
+      axis: axis.value ?? MAXIMUM,
+      setup: tuning.healthy,
+      target: measurement.goals.splitVotes,
+      endMs: endMs.value,
+      line: line.value,
+      timing: timing.value,
+      pools: points.value,
+      current: current.value,
+      advised: advised.value,
+      fragileWidthMs: recommendation.recent?.fragileWidthMs ?? 0,
+      colourOf: table.colourAt,
+    }),
+  );
+
+  /** Resolves to the chart for the settings at the time of the call. @throws Error that says why there is none */
+  async function obtainChart(settling: Promise<SettledTable>): Promise<Chart> {
+    const [setup, goals, pools, lastEndMs] = [tuning.healthy, measurement.goals, ranges.points, endMs.value];
+    const [own, along] = [current.value, axis.value];
+    if (along === null || whyNoCurve.value !== null) throw new Error(whyNoCurve.value ?? '');
+    const { evidence, judgement, colourAt } = await settling;
+    const { recommendation: advice } = evidence;
+    const design = advisedOnCurve(judgement.advised, setup.settings, advice);
+    const marked = [setup.settings, advice?.settings ?? [], design ?? []].flat().map(timeoutsOf);
+    const toMs = scaleEndMs(marked, lastEndMs);
+    const details = { goals, untilMs: along === MAXIMUM ? toMs : own.minMs, isSketch: false };
+    const samples = await predicted.demand({ setup, details });
+    if (samples[0] === undefined) throw new Error('There are no curves without a recommended range.');
+    return curveChart({
+      axis: along,
+      setup,
+      target: goals.splitVotes,
+      endMs: toMs,
+      line: samples,
+      timing: samples[0],
+      pools,
+      current: own,
+      advised: design && timeoutsOf(design),
+      fragileWidthMs: advice?.fragileWidthMs ?? 0,
+      colourOf: colourAt,
+    });
+  }
 
   /** The timeouts, crash mode and trials per point of the curve's sweep. */
   const series = computed(() => {
@@ -190,8 +237,9 @@ export const useCurveStore = defineStore('curve', () => {
     line,
     timing,
     points,
-    isOnCurve,
-    fragileUntilMs,
+    chart,
+    obtainChart,
+    fragileUntilMs: (minMs: number) => fragileUntilMs(minMs, recommendation.recent?.fragileWidthMs),
     seriesBlocked,
     series,
     apply,

@@ -10,9 +10,11 @@ import {
   type TrialsCsv,
 } from '../../../shared/results/export';
 import { resultsInName } from '../../../shared/results/exportName';
-import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
 import type { SweepExportKind } from '../../../shared/sweep/sweepData';
+import { useAdvisorStore } from '../advisor/advisorStore';
+import { useLabStore } from '../cluster/labStore';
 import { useWatchStore } from '../diagnosis/watchStore';
+import { fileNameFor } from '../export/fileContent';
 import { useSaving } from '../export/saving';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
@@ -21,12 +23,13 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import type { Source } from '../../../shared/figures/plot';
-import type { Goals } from '../../../shared/predict/goals';
+import { systemNotePage, type NoteOrigin } from '../../../shared/report/designNote';
 import { givenNameOf } from '../../../shared/results/runs/title';
 import { testedOnLive } from '../../../shared/pools/setup';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useSubjectStore } from './subjectStore';
 import { useTableStore } from './tableStore';
+import { useLiveExports } from './useLiveExports';
 import { manualTable, rangesTable } from '../../../shared/pools/tables';
 
 interface Described {
@@ -41,6 +44,14 @@ export interface Export extends Described {
 }
 
 const REPORT: Described = { title: 'Report', format: 'HTML', about: 'one page to read, print or share' };
+
+const DESIGN_NOTE: Described = { ...REPORT, about: 'a design note with the verdict and its charts' };
+const TABLE: Described = { title: 'Table', format: 'CSV', about: 'rate and downtime of each row' };
+const ALL_TRIALS: Described = {
+  title: 'All trials',
+  format: 'CSV',
+  about: 'one row per trial of these runs',
+};
 
 const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
   { kind: 'compact', title: 'Compact trials', format: 'CSV', about: 'the main columns, ready to plot' },
@@ -77,7 +88,9 @@ export const useExportStore = defineStore('export', () => {
   const table = useTableStore();
   const comparison = useComparisonStore();
   const watched = useWatchStore();
-  const { saveOffer, saveTable } = useSaving();
+  const lab = useLabStore();
+  const live = useLiveExports();
+  const { saveOffer, saveTable, saveText } = useSaving();
 
   const saveRun = (of: TrialsOf, kind: ExportKind) =>
     saveOffer((api) =>
@@ -102,27 +115,23 @@ export const useExportStore = defineStore('export', () => {
     });
   }
 
-  /** Returns the exports of a table of designs and of its trials, or none if no row is measured. */
-  function ofRanges(
-    title: string,
-    rows: readonly RangeRow[],
-    completeRows = () => Promise.resolve(rows),
-    goals?: Goals,
-  ): Export[] {
+  function trialsOf(rows: readonly RangeRow[]): Export {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
-    if (parts.length === 0) return [];
-    const saveRows = () => {
-      const clusters = resultsInName(rows.flatMap(({ measured }) => measured ?? []));
-      saveTable(
-        `${title} ${clusters}`,
-        completeRows().then((complete) => rangesTable(complete, goals)),
-      );
-    };
-    const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
-    return [
-      { title: 'Table', format: 'CSV', about: 'rate and downtime of each row', save: saveRows },
-      { title: 'All trials', format: 'CSV', about: 'one row per trial of these runs', save: saveTrials },
-    ];
+    return { ...ALL_TRIALS, save: () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' })) };
+  }
+
+  function saveComparisonTable(): void {
+    const { rows, request } = comparison;
+    const runs = resultsInName(rows.flatMap(({ measured }) => measured ?? []));
+    saveTable(`comparison ${runs}`, rangesTable(rows, request?.goals));
+  }
+
+  const origin = (): NoteOrigin => ({ madeAt: new Date().toISOString(), version: lab.hello?.version ?? '' });
+
+  function saveAdvice(name: string): void {
+    const advising = useAdvisorStore().obtain();
+    const page = advising.then(({ advice, tradeOff }) => systemNotePage(advice, tradeOff, origin()));
+    saveText(fileNameFor(`design note ${name}`, 'html'), page);
   }
 
   const ofSubject = computed((): readonly Export[] => {
@@ -151,7 +160,8 @@ export const useExportStore = defineStore('export', () => {
         }));
       case 'comparison':
         return [
-          ...ofRanges('comparison', comparison.rows),
+          { ...TABLE, save: saveComparisonTable },
+          trialsOf(comparison.rows),
           { ...REPORT, save: () => saveOffer((api) => api.exportComparison(shown.request)) },
         ];
       case 'diagnosis':
@@ -177,37 +187,32 @@ export const useExportStore = defineStore('export', () => {
             },
           },
         ];
+      case 'advice':
+        return [
+          {
+            ...DESIGN_NOTE,
+            save: () => {
+              saveAdvice(shown.name);
+            },
+          },
+        ];
       case 'none':
         return [];
     }
   });
 
-  /** The report on Live's measured rows, or none if fewer than two are runs. Its baseline is the current design. */
-  const liveReport = computed((): Export[] => {
-    const measured = table.ranked.flatMap((row) => row.measured ?? []);
-    const ofRuns = measured
-      .filter(({ parts }) => parts.every(({ of }) => 'runId' in of))
-      .slice(0, MOST_COMPARED);
-    const [baseline, second] = ofRuns;
-    if (baseline === undefined || second === undefined) return [];
-    const request = {
-      runIds: table.rows.flatMap(({ id }) => (ofRuns.some((pool) => pool.id === id) ? id : [])),
-      baseline: baseline.id,
-      trials: 'all' as const,
-      pooled: ofRuns.map(({ parts }) => parts.map(({ id }) => id)),
-      goals: measurement.goals,
+  /** The files of Live's table. A design note needs a verdict, which a running measurement withholds. */
+  const ofLive = computed((): Partial<Record<'table' | 'trials' | 'note', Export>> => {
+    if (view.screen !== 'live' || !live.hasTable.value) return {};
+    const saveNote = () => {
+      live.saveNote(origin());
     };
-    const about =
-      ofRuns.length === measured.length
-        ? REPORT.about
-        : `${ofRuns.length} of ${measured.length} rows: at most ${MOST_COMPARED}, and no sweep cells`;
-    return [{ ...REPORT, about, save: () => saveOffer((api) => api.exportComparison(request)) }];
+    return {
+      table: { ...TABLE, save: live.saveTable },
+      ...(live.measured.value.length > 0 && { trials: trialsOf(table.rows) }),
+      ...(!measurement.running && { note: { ...DESIGN_NOTE, save: saveNote } }),
+    };
   });
-  const ofLiveRanges = computed(() =>
-    view.screen === 'live'
-      ? [...ofRanges('ranges', table.rows, table.obtainRows, measurement.goals), ...liveReport.value]
-      : [],
-  );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0
       ? null
@@ -225,18 +230,21 @@ export const useExportStore = defineStore('export', () => {
   );
 
   /** Whether the Live screen's table compares anything: it has at least two measured rows. */
-  const hasComparison = computed(
-    () => view.screen === 'live' && table.rows.filter(({ measured }) => measured !== null).length > 1,
+  const hasComparison = computed(() => view.screen === 'live' && live.measured.value.length > 1);
+
+  /** Anything that happened on real nodes comes before a table of predictions. */
+  const withoutTrials = computed(
+    () => (live.measured.value.length === 0 ? manual.value : null) ?? ofLive.value.table ?? null,
   );
 
   /** The export of the Export button, its shortcuts and the File menu, or null if there is nothing to save. */
   const primary = computed(
     () =>
       // The table leaves out a run with faults, so such a run comes first.
-      (hasComparison.value && tuning.faults === null ? ofLiveRanges.value[0] : undefined) ??
+      (hasComparison.value && tuning.faults === null ? ofLive.value.table : undefined) ??
       ofSubject.value.find(({ isPrimary }) => isPrimary) ??
       ofSubject.value[0] ??
-      (subject.result === null ? (ofLiveRanges.value[0] ?? manual.value) : null),
+      (subject.result === null ? withoutTrials.value : null),
   );
   const name = computed(() =>
     subject.onScreen.type === 'none' ? subject.settingsName : subject.onScreen.name,
@@ -255,5 +263,5 @@ export const useExportStore = defineStore('export', () => {
     return [chart, given, resultsInName(measured.length > 0 ? measured : sources)].filter(Boolean).join(' ');
   }
 
-  return { chartName, ofSubject, ofLiveRanges, hasComparison, manual, primary, name, blocked };
+  return { chartName, ofSubject, ofLive, hasComparison, manual, primary, name, blocked };
 });

@@ -1,10 +1,13 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
 import { same } from '../../../shared/basics/same';
+import type { Block } from '../../../shared/blocks/blocks';
+import { failureTables } from '../../../shared/blocks/failureBlocks';
 import { setupKey, type Setup } from '../../../shared/pools/setup';
 import { failureTable } from '../../../shared/sweep/failureTable';
 import { cellExperiments, valuesOf } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
+import type { SweepCell } from '../../../shared/sweep/sweepData';
 import { SYSTEMS } from '../../../shared/systems';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
@@ -23,7 +26,7 @@ function questionsOf(sweep: Sweep, clusterKey: string) {
   function questionOf(cell: number) {
     const values = valuesOf(sweep.axes, cell);
     const axes = sweep.axes.map((axis, at) => ({ ...axis, values: values.slice(at, at + 1) }));
-    return { key: `${cell} ${clusterKey}`, sweep: { ...sweep, axes } };
+    return { cell, values, key: `${cell} ${clusterKey}`, sweep: { ...sweep, axes } };
   }
   return {
     failures,
@@ -56,17 +59,18 @@ export const useFailuresStore = defineStore('failures', () => {
     if (system === undefined) return whyNoSurvival(settings.nodes, own);
     return `Only the built-in nodes are simulated. To measure ${SYSTEMS[system].name}, open “${FAILURES_QUESTION.question}” in Experiments.`;
   });
-  const reading = computed(() =>
-    isShown.value && whyUnasked.value === null
-      ? readDraft(draftOf(sweepFor(FAILURES_QUESTION, setup.value.settings)))
-      : null,
-  );
-  const whyNone = computed(() => whyUnasked.value ?? tuning.unelectable ?? reading.value?.problem ?? null);
+  /** Returns the sweep that answers the question, or why there is none. */
+  function read(): { readonly sweep?: Sweep | undefined; readonly whyNone: string | null } {
+    const whyNone = whyUnasked.value ?? tuning.unelectable;
+    if (whyNone !== null) return { whyNone };
+    const { sweep, problem } = readDraft(draftOf(sweepFor(FAILURES_QUESTION, setup.value.settings)));
+    return { sweep: sweep ?? undefined, whyNone: problem };
+  }
+  const reading = computed(() => (isShown.value ? read() : { whyNone: null }));
+  const whyNone = computed(() => reading.value.whyNone);
   const table = computed(() => {
-    const sweep = reading.value?.sweep;
-    return sweep && whyNone.value === null
-      ? questionsOf(sweep, setupKey(setup.value))
-      : { failures: [], designs: [] };
+    const { sweep } = reading.value;
+    return sweep ? questionsOf(sweep, setupKey(setup.value)) : { failures: [], designs: [] };
   });
   const designs = computed(() =>
     table.value.designs.map((design) => {
@@ -76,7 +80,7 @@ export const useFailuresStore = defineStore('failures', () => {
   );
 
   // Each cell is a question of its own, so the verdict waits for one cell at most.
-  const { answerTo, refusalOf } = useLabCache({
+  const { answerTo, refusalOf, demand } = useLabCache({
     wanted: () =>
       designs.value
         .toSorted((a, b) => Number(b.isCurrent) - Number(a.isCurrent))
@@ -86,7 +90,21 @@ export const useFailuresStore = defineStore('failures', () => {
     mayAsk: () => maySimulate.value && ranges.isComplete && improvements.isComplete,
   });
 
+  /** Resolves to the table for the settings at the time of the call. @throws Error that says why there is none */
+  async function obtainTables(): Promise<{ readonly tables: Block[] }> {
+    const { sweep, whyNone } = read();
+    const layout = sweep && failureTable(sweep);
+    if (!sweep || !layout) throw new Error(whyNone ?? '');
+    const cells: SweepCell[] = [];
+    for (const question of questionsOf(sweep, setupKey(setup.value)).designs.flatMap(({ cells }) => cells)) {
+      const { cell, values } = question;
+      cells[cell] = { cell, values, state: 'done', problem: null, summary: await demand(question) };
+    }
+    return { tables: failureTables(layout, cells) };
+  }
+
   return {
+    obtainTables,
     /** Nothing is simulated unless a view sets this. */
     isShown,
     failures: computed(() => table.value.failures),

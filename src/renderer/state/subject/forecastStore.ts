@@ -89,5 +89,11 @@ export const useForecastStore = defineStore('forecasts', () => {
     return asked === null ? undefined : ((await forecasts.obtain(asked)) ?? early);
   }
 
-  return { forecastOf, refusalOf, obtain, setupOfRange, isComplete: forecasts.isComplete };
+  /** Returns a function that obtains any design's forecast, with the network and goals at the time of this call. */
+  function obtainer(): (settings: ClusterSettings) => Promise<Forecast | undefined> {
+    const asked = questionOn(tuning.healthy.settings);
+    return async (settings) => (asked === null ? undefined : await forecasts.obtain({ ...asked, settings }));
+  }
+
+  return { forecastOf, refusalOf, obtain, obtainer, setupOfRange, isComplete: forecasts.isComplete };
 });

@@ -9,6 +9,7 @@ import { changeFrom } from '../../../shared/pools/designNames';
 import { taskOf } from '../../../shared/pools/method';
 import type { Pool } from '../../../shared/pools/pool';
 import { hasFaults, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';
+import type { Stability } from '../../../shared/predict/stability';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { rangeInWords } from '../../basics/format';
 import { share } from '../../basics/share';
@@ -104,6 +105,12 @@ export const useRangesStore = defineStore('ranges', () => {
     return (settings) => known[all.findIndex((other) => sameDesign(other, settings))];
   }
 
+  /** Returns a function that obtains any design's stability, with the network and goals at the time of this call. */
+  function stabilityObtainer(): (settings: ClusterSettings) => Promise<Stability | undefined> {
+    const asked = questionOn(tuning.healthy.settings);
+    return (settings) => stabilities.obtain({ ...asked, settings });
+  }
+
   /**
    * Makes a design the current one, as one step that Undo reverts.
    *
@@ -124,5 +131,15 @@ export const useRangesStore = defineStore('ranges', () => {
     if (isApplied && pool !== undefined) subject.selectedId = pool.id;
   }
 
-  return { pools, byUrgency, points, isRunning, setupWith, stabilityOf, obtainStabilities, select };
+  return {
+    pools,
+    byUrgency,
+    points,
+    isRunning,
+    setupWith,
+    stabilityOf,
+    obtainStabilities,
+    stabilityObtainer,
+    select,
+  };
 });

@@ -6,6 +6,8 @@ import type { TrialsOf } from '../../../shared/contract/calls';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import type { ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleOfRun } from '../../../shared/results/runs/title';
+import { SYSTEMS } from '../../../shared/systems';
+import { useAdvisorStore } from '../advisor/advisorStore';
 import { useLabStore } from '../cluster/labStore';
 import { experimentOf, NO_FAULTS, sameSetup, type Setup } from '../../../shared/pools/setup';
 import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
@@ -40,7 +42,7 @@ export type Subject =
   | { readonly type: 'sweep'; readonly name: string; readonly sweepId: string }
   | { readonly type: 'comparison'; readonly name: string; readonly request: ComparisonRequest }
   | { readonly type: 'diagnosis'; readonly name: string; readonly diagnosis: Diagnosis }
-  | { readonly type: 'watch'; readonly name: string }
+  | { readonly type: 'watch' | 'advice'; readonly name: string }
   | { readonly type: 'none'; readonly why: string };
 
 /**
@@ -194,6 +196,14 @@ export const useSubjectStore = defineStore('subject', () => {
       : { type: 'diagnosis', name: 'Diagnosis', diagnosis };
   }
 
+  function onAdvisor(): Subject {
+    const { system, request, problem, advice } = useAdvisorStore();
+    if (system === null || request === null) return none('Choose a system first.');
+    return advice === null && problem !== null
+      ? none(problem)
+      : { type: 'advice', name: SYSTEMS[system].name };
+  }
+
   const onScreen = computed((): Subject => {
     switch (view.screen) {
       case 'live':
@@ -204,8 +214,9 @@ export const useSubjectStore = defineStore('subject', () => {
         return onExperiments();
       case 'diagnose':
         return onDiagnose();
-      case 'learn':
       case 'advisor':
+        return onAdvisor();
+      case 'learn':
       case 'reference':
         return none('There is no run on this screen. Use a chart’s menu to save its data.');
     }

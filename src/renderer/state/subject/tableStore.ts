@@ -1,8 +1,9 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { RECOMMENDED_COLOUR, type ColourName } from '../../../shared/figures/look';
-import { designKey, designOf } from '../../../shared/pools/design';
+import { designKey, designOf, sameDesign } from '../../../shared/pools/design';
 import type { Pool } from '../../../shared/pools/pool';
 import { beyondSetup, setupKey } from '../../../shared/pools/setup';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
@@ -13,16 +14,40 @@ import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useToastStore } from '../view/toastStore';
 import { useForecastStore } from './forecastStore';
-import { useImprovementStore } from './improvementStore';
+import { useImprovementStore, type OfferedDesign } from './improvementStore';
+import type { WordedEvidence } from './liveWords';
 import { usePredictionStore } from './predictionStore';
 import { rangeColours, type RangeColours } from './rangeColours';
 import { useRangesStore } from './rangesStore';
+import type { LiveRecommendation } from './recommendation';
 import { useRecommendationStore } from './recommendationStore';
 import { byPrecedence, ROWS_IN_VIEW, tableRows, type TableContent, type TableRow } from './tableRows';
 import { useMaySimulate } from './useLabAnswer';
 import { useLabCache } from './useLabCache';
-import { judge } from './verdict';
+import { judge, type Judgement } from './verdict';
 import { useVerdictStore } from './verdictStore';
+
+/** The table and the verdict for the settings of one moment, with nothing pending. */
+export interface SettledTable {
+  readonly evidence: WordedEvidence;
+  readonly judgement: Judgement;
+  readonly rows: readonly TableRow[];
+  /** The rows by their claim to be in view. */
+  readonly ranked: readonly TableRow[];
+  /** Returns the colour of the current design with other timeouts. */
+  readonly colourAt: (timeouts: Timeouts) => ColourName;
+}
+
+function offersBeside(
+  offers: readonly OfferedDesign[],
+  recommendation: LiveRecommendation | null,
+  kind: ExperimentKind,
+): TableContent['offers'] {
+  if (recommendation === null || kind !== 'leader-crash') return [];
+  const { settings, outlook, meetsGoals } = recommendation;
+  const advised = { ...timeoutsOf(settings), outlook, feasible: meetsGoals };
+  return offers.map((offer) => ({ settings: offer.settings, words: improvementSentence(offer, advised) }));
+}
 
 /** Store for the Live screen's table of designs, with each row's predictions and colour. */
 export const useTableStore = defineStore('table', () => {
@@ -37,20 +62,11 @@ export const useTableStore = defineStore('table', () => {
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
 
-  const offers = computed(() => {
-    const { recent } = recommendation;
-    if (recent === null || measurement.options.kind !== 'leader-crash') return [];
-    const advised = { ...timeoutsOf(recent.settings), outlook: recent.outlook, feasible: recent.meetsGoals };
-    return improvements.offers.map((offer) => ({
-      settings: offer.settings,
-      words: improvementSentence(offer, advised),
-    }));
-  });
   const content = computed((): TableContent => ({
     current: tuning.healthy.settings,
     pools: ranges.pools,
     isRunning: ranges.isRunning,
-    offers: offers.value,
+    offers: offersBeside(improvements.offers, recommendation.recent, measurement.options.kind),
     judgement: verdicts.judgement,
   }));
   const bare = computed(() => (lab.scenario !== null || !tuning.isKnown ? [] : tableRows(content.value)));
@@ -111,24 +127,45 @@ export const useTableStore = defineStore('table', () => {
   }
 
   /**
-   * Resolves to the measured rows at the time of the call, with the verdict and the predictions that were still pending.
-   * During a measurement the lab predicts nothing, so the rows then keep what the screen shows.
+   * Resolves to the table at the time of the call, with the verdict and the predictions that were still pending. During
+   * a measurement the lab predicts nothing, so the rows then keep what the screen shows.
    */
-  async function obtainRows(): Promise<readonly TableRow[]> {
-    const { current, pools } = content.value;
-    const shown = rows.value.filter(({ measured }) => measured !== null);
+  async function obtain(): Promise<SettledTable> {
+    const [{ current, pools }, shown, known] = [content.value, rows.value, colours.value];
+    const [forecastFor, stabilityFor] = [forecasts.obtainer(), ranges.stabilityObtainer()];
+    const lastCompared = measurement.compared;
     const [evidence, predicted] = await Promise.all([
       verdicts.obtainEvidence(),
       Promise.all(shown.map(obtainForecast)),
     ]);
+    const judgement = judge(evidence);
     const isRunning = (pool: Pool | null) => pool !== null && !evidence.pools.includes(pool);
-    return tableRows({ current, pools, isRunning, offers: [], judgement: judge(evidence) })
-      .filter(({ measured }) => measured !== null)
-      .map((row) => ({
-        ...row,
-        stability: hasPanelSetup(row) ? evidence.stabilityOf(row.settings) : undefined,
-        forecast: predicted[shown.findIndex(({ id }) => id === row.id)],
-      }));
+    const offers = offersBeside(evidence.offers, evidence.recommendation, evidence.kind);
+    const colourOf = (design: ClusterSettings): ColourName =>
+      judgement.advised && sameDesign(design, judgement.advised)
+        ? RECOMMENDED_COLOUR
+        : (known.get(designKey(design)) ?? 'grey');
+    const settled = await Promise.all(
+      tableRows({ current, pools, isRunning, offers, judgement }).map(async (row): Promise<TableRow> => {
+        const { id, settings, measured, isRecommended } = row;
+        const at = shown.findIndex((one) => one.id === id);
+        return {
+          ...row,
+          stability: hasPanelSetup(row) ? await stabilityFor(settings) : undefined,
+          forecast: at < 0 ? await forecastFor(settings) : predicted[at],
+          colour: colourOf(settings),
+          meetsGoals:
+            measured === null && isRecommended ? evidence.recommendation?.meetsGoals : row.meetsGoals,
+        };
+      }),
+    );
+    return {
+      evidence,
+      judgement,
+      rows: settled,
+      ranked: byPrecedence(settled, pools, lastCompared),
+      colourAt: (timeouts) => colourOf(withTimeouts(current, timeouts)),
+    };
   }
 
   /** Whether no row and no predicted cell is still to come. */
@@ -149,5 +186,5 @@ export const useTableStore = defineStore('table', () => {
   /** The current range's predicted split-vote rate with jitter, if that rate is notably higher. */
   const caveats = computed(() => (currentSetup.value && allCaveats.answerTo(currentSetup.value)) ?? {});
 
-  return { rows, ranked, caveats, isComplete, colourAt, obtainRows };
+  return { rows, ranked, caveats, isComplete, colourAt, obtain };
 });

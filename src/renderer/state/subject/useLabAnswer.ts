@@ -64,7 +64,7 @@ export function useLabAnswer<Details, Answer>(
       ? (whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? whyNot())
       : 'A scenario is open.',
   );
-  const { latest, answerTo, refusalOf, isComplete, obtain } = useLabCache({
+  const { latest, answerTo, refusalOf, isComplete, obtain, demand } = useLabCache({
     wanted: () => (whyUnasked.value === null ? [question.value] : []),
     keyOf: (asked) => setupKey(asked.setup) + JSON.stringify(asked.details),
     ask: (asked) => ask(asked.setup, asked.details),
@@ -83,8 +83,16 @@ export function useLabAnswer<Details, Answer>(
         current.value ?? (last && sameButTimeouts(last.question.setup, tuning.healthy) ? last.answer : null)
       );
     }),
-    /** Resolves to the answer for the settings at the time of the call, or to null if they have none. */
-    obtain: async () => (whyUnasked.value === null ? ((await obtain(question.value)) ?? null) : null),
+    /** Resolves to the answer to a question, by default that at the time of the call; null if there is none. */
+    obtain: async (asked?: typeof question.value) =>
+      asked !== undefined || whyUnasked.value === null
+        ? ((await obtain(asked ?? question.value)) ?? null)
+        : null,
+    /** Like `obtain`, but throws an Error that says why there is no answer. */
+    demand: async (asked = question.value): Promise<Answer> => {
+      if (whyUnasked.value !== null) throw new Error(whyUnasked.value);
+      return await demand(asked);
+    },
     /** Reason why there is no answer; null if one exists or is pending. */
     whyNone: computed(() => whyUnasked.value ?? refusalOf(question.value)),
   };

@@ -76,6 +76,12 @@ export function useLabCache<Question, Answer>({
     /** Whether the lab has answered or refused every wanted question. */
     isComplete: computed(() => next.value === undefined),
     obtain,
+    /** Like `obtain`, but throws an Error with the lab's refusal. */
+    demand: async (question: Question): Promise<Answer> => {
+      const answer = await obtain(question);
+      if (answer === undefined) throw new Error(refusals.get(keyOf(question)));
+      return answer;
+    },
     forget: (isOutdated: (answer: Answer) => boolean): void => {
       for (const [key, answer] of answers) if (isOutdated(answer)) answers.delete(key);
     },

@@ -1,60 +1,26 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { useActions } from '../../actions/useActions';
-import { count, duration, inSeries, rangeInWords } from '../../basics/format';
+import { count, duration, rangeInWords } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
-import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
-import { useTableStore } from '../../state/subject/tableStore';
 import { useWhyPending } from '../../state/subject/useLabAnswer';
-import { useTuningStore } from '../../state/tuning/tuningStore';
 import ChartCard from '../charts/ChartCard.vue';
 import PlotKey from '../charts/PlotKey.vue';
 import PlotPair from '../charts/PlotPair.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
-import { curveFigure } from '../../state/subject/curveFigure';
 
 const curve = useCurveStore();
-const table = useTableStore();
-const tuning = useTuningStore();
-const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
 const whyPending = useWhyPending();
 
 const axis = computed(() => curve.axis ?? MAXIMUM);
-const chart = computed(() => {
-  const { endMs, line, points, timing } = curve;
-  const onCurve = (range: Timeouts | null) => (range !== null && curve.isOnCurve(range) ? range : null);
-  return curveFigure({
-    ...{
-      axis: axis.value,
-      endMs,
-      minMs: timing.minMs,
-      fragileUntilMs: curve.fragileUntilMs(timing.minMs),
-      line,
-      points,
-    },
-    ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
-    colourOf: table.colourAt,
-    target: measurement.goals.splitVotes,
-    setup: tuning.healthy,
-    about: `With ${inSeries(['no faults', ...held.value])}`,
-  });
-});
-/** The settings that the curve holds constant, as far as a reader could mistake them. */
-const held = computed(() => {
-  const { minMs, heartbeatMs } = curve.timing;
-  return [
-    ...(axis.value.hasOwnMaximum ? [`minimum ${minMs} ms`] : []),
-    ...(heartbeatMs === curve.current.heartbeatMs ? [] : [`heartbeat ${heartbeatMs} ms`]),
-  ];
-});
+const chart = computed(() => curve.chart);
 
 const empty = computed(() => {
   if (curve.axis === null) return curve.seriesBlocked ?? '';
@@ -103,7 +69,7 @@ const progress = computed(() => {
         v-slot="{ x }"
         :plot="chart"
         :snap="snap"
-        :remarks="[held.join(', '), '']"
+        :remarks="[chart.held.join(', '), '']"
         compact
         @choose="choose"
       >

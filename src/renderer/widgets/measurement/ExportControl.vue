@@ -26,7 +26,7 @@ const ICONS = { CSV: FileSpreadsheet, JSON: FileJson, HTML: FileText };
 const groups = computed(() =>
   [
     { name: exports.name, files: exports.ofSubject },
-    { name: 'Comparison', files: exports.ofLiveRanges },
+    { name: 'Comparison', files: Object.values(exports.ofLive) },
     { name: 'From the charts', files: exports.manual === null ? [] : [exports.manual] },
   ].filter(({ files }) => files.length > 0),
 );

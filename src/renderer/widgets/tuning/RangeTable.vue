@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { RangeRow } from '../../../shared/pools/rangeRows';
+import { meritOf, type RangeRow } from '../../../shared/pools/rangeRows';
 import { isP99Uncertain } from '../../../shared/predict/measuredRanges';
 import { splitVotesInWords } from '../../../shared/predict/predictedRate';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
@@ -23,7 +23,6 @@ const props = defineProps<{
 
 /** Whether the rows are designs, which also show their bad day. */
 const areRanges = computed(() => props.onSelect !== undefined);
-const hasVerdict = computed(() => props.rows.some(({ standing }) => standing !== undefined));
 const hasPauses = computed(
   () =>
     areRanges.value &&
@@ -42,14 +41,6 @@ const headings = computed(() => [
   columns.value.filter((column) => !isDowntime(column) || column[0] === 'median'),
   columns.value.filter(isDowntime),
 ]);
-
-function merit({ standing, isRecommended, isCurrent, isConfirmed, meetsGoals }: RangeRow): string {
-  if (props.rows.some((row) => row.isConfirmed)) return isConfirmed === true ? 'confirmed' : '';
-  if (standing === 'tied') return 'option';
-  if (standing === 'best') return standing;
-  if (!isRecommended || isCurrent || hasVerdict.value) return '';
-  return meetsGoals === false ? 'nearest' : 'recommended';
-}
 </script>
 
 <template>
@@ -89,7 +80,7 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed, meetsGoals }: 
         <RangeName
           class="first"
           :row="row"
-          :merit="merit(row)"
+          :merit="meritOf(row, rows)"
           :with-heartbeat="hasHeartbeats"
           :selected="row.id === selectedId"
           :is-range="areRanges"

@@ -1,0 +1,96 @@
+import { plural } from '../basics/format';
+import {
+  assumptionSection,
+  environmentInWords,
+  judgedSettings,
+  systemSection,
+  verdictBlocks,
+} from '../blocks/adviceBlocks';
+import { facts, figure, numbers, type Block, type Parts } from '../blocks/blocks';
+import { goalsInWords } from '../blocks/designBlocks';
+import { siteSections } from '../blocks/siteBlocks';
+import { tradeOffFigure } from '../figures/tradeOffFigure';
+import type { AdviceRequest } from '../predict/advice';
+import { systemFigures } from '../predict/adviceFigures';
+import { goalsOf } from '../predict/goals';
+import type { SystemAdvice } from '../predict/systemAdvice';
+import type { TradeOff } from '../predict/tradeOff';
+import { SYSTEMS } from '../systems';
+import { GLOSSARY } from './glossary';
+import { dayInWords, reportPage } from './reportPage';
+
+export interface NoteOrigin {
+  /** Creation time of the note, in UTC as ISO 8601. */
+  readonly madeAt: string;
+  readonly version: string;
+}
+
+interface DesignNote {
+  /** The cluster and the goals that the note answers for. */
+  readonly request: AdviceRequest;
+  /** The timeouts in use. */
+  readonly current: string;
+  /** Phrases for what the request does not say about the cluster. */
+  readonly more?: readonly string[];
+  /** The verdict, the table and one chart, and then the sections that follow the first page. */
+  readonly blocks: Parts<Block>;
+}
+
+export function noteTitle({ system, environment }: AdviceRequest): string {
+  const nodes = plural(environment.nodes, 'node');
+  return `Election timeouts for ${system === undefined ? nodes : `${SYSTEMS[system].name} on ${nodes}`}`;
+}
+
+export function designNotePage(
+  { request, current, more = [], blocks }: DesignNote,
+  origin: NoteOrigin,
+): string {
+  return reportPage({
+    kicker: ['design note', dayInWords(origin.madeAt)],
+    title: noteTitle(request),
+    blocks: [
+      facts([
+        ['Cluster', [environmentInWords(request), ...more].join(' · ')],
+        ['Current setting', current],
+        ['Goals', goalsInWords(goalsOf(request))],
+      ]),
+      blocks,
+      GLOSSARY,
+    ],
+    footer: `Made by Raft Lab ${origin.version}.`,
+  });
+}
+
+export const TRADE_OFF_CAPTION =
+  'Predicted spurious elections and p99 downtime by the minimum timeout, with the width and the heartbeat scaled alike.';
+
+/** Renders the Advisor's answer on another system. */
+export function systemNotePage(advice: SystemAdvice, tradeOff: TradeOff, origin: NoteOrigin): string {
+  const { request, present, leaders } = advice;
+  const settings = judgedSettings(advice);
+  const verdict = verdictBlocks(advice);
+  const blocks = [
+    verdict.filter(({ kind }) => kind !== 'section'),
+    settingsTable(advice),
+    tradeOff.line.length > 0 && figure(tradeOffFigure(tradeOff, request), TRADE_OFF_CAPTION),
+    verdict.filter(({ kind }) => kind === 'section'),
+    settings.map(({ block }) => block),
+    siteSections(leaders),
+    assumptionSection(advice),
+    systemSection(advice),
+  ];
+  const current = `${present.setting.inShort}${request.present === undefined ? ' (the defaults)' : ''}`;
+  return designNotePage({ request, current, blocks }, origin);
+}
+
+function settingsTable(advice: SystemAdvice): Block {
+  const rows = judgedSettings(advice).map(({ title, judged }) => ({
+    name: { text: title, detail: judged.setting.inShort },
+    figures: systemFigures(advice, judged),
+  }));
+  return numbers(
+    ['Setting', ...(rows[0]?.figures ?? []).map(({ label }) => label)],
+    rows.map(({ name, figures }) => [name, ...figures.map(({ value }) => value)]),
+    'Predicted figures. The basis of each is given further down.',
+  );
+}
