@@ -6,7 +6,7 @@ import {
   systemSection,
   verdictBlocks,
 } from '../blocks/adviceBlocks';
-import { facts, figure, numbers, type Block, type Parts } from '../blocks/blocks';
+import { facts, figure, numbers, text, type Block, type Parts } from '../blocks/blocks';
 import { goalsInWords } from '../blocks/designBlocks';
 import { siteSections } from '../blocks/siteBlocks';
 import { tradeOffFigure } from '../figures/tradeOffFigure';
@@ -16,7 +16,7 @@ import { goalsOf } from '../predict/goals';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { TradeOff } from '../predict/tradeOff';
 import { SYSTEMS } from '../systems';
-import { GLOSSARY } from './glossary';
+import { glossaryOf } from './glossary';
 import { dayInWords, reportPage } from './reportPage';
 
 export interface NoteOrigin {
@@ -36,7 +36,15 @@ interface DesignNote {
   readonly blocks: Parts<Block>;
 }
 
-export function noteTitle({ system, environment }: AdviceRequest): string {
+const TERMS = [
+  ...['range', 'stall', 'PreVote, CheckQuorum', 'trial', 'downtime', 'p50, p99', 'split vote'],
+  ...['spurious election', 'pause survived', 'unstable', 'fragile', 'unproven', 'bad day', 'option'],
+  ...['offered', 'contaminated', 'in doubt'],
+];
+/** The height of each plot of a trade-off on the first page, px. */
+const FIRST_PLOTS_PX = 150;
+
+function noteTitle({ system, environment }: AdviceRequest): string {
   const nodes = plural(environment.nodes, 'node');
   return `Election timeouts for ${system === undefined ? nodes : `${SYSTEMS[system].name} on ${nodes}`}`;
 }
@@ -55,7 +63,7 @@ export function designNotePage(
         ['Goals', goalsInWords(goalsOf(request))],
       ]),
       blocks,
-      GLOSSARY,
+      glossaryOf(TERMS),
     ],
     footer: `Made by Raft Lab ${origin.version}.`,
   });
@@ -69,10 +77,13 @@ export function systemNotePage(advice: SystemAdvice, tradeOff: TradeOff, origin:
   const { request, present, leaders } = advice;
   const settings = judgedSettings(advice);
   const verdict = verdictBlocks(advice);
+  const chart = tradeOffFigure(tradeOff, request);
+  const flat = { ...chart, height: FIRST_PLOTS_PX, beneath: { ...chart.beneath, height: FIRST_PLOTS_PX } };
   const blocks = [
     verdict.filter(({ kind }) => kind !== 'section'),
+    advice.change.length > 0 && text(advice.why[0] ?? null),
     settingsTable(advice),
-    tradeOff.line.length > 0 && figure(tradeOffFigure(tradeOff, request), TRADE_OFF_CAPTION),
+    tradeOff.line.length > 0 && figure(flat, TRADE_OFF_CAPTION),
     verdict.filter(({ kind }) => kind === 'section'),
     settings.map(({ block }) => block),
     siteSections(leaders),

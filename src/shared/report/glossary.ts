@@ -47,6 +47,12 @@ const WORDS: readonly Term[] = [
   ['spurious election', 'an election against a leader that is alive and connected to a majority'],
   ...VERDICT_TERMS,
   ['option', 'in a table of ranges, one of several that tie for best'],
+  ['offered', 'a change beyond the timeouts that is predicted to help'],
+  ['pause survived', 'the longest pause of the leader that causes no election'],
+  [
+    'in doubt',
+    'trials that may describe a busy machine or the time cap more than the settings; no row then counts as best',
+  ],
   [
     'contaminated',
     'a relevant timer, or the crash itself, was too late, or a vote was written too slowly; such trials are reported separately, never dropped, and the others are clean',
@@ -59,3 +65,7 @@ const WORDS: readonly Term[] = [
 ];
 
 export const GLOSSARY = section('Glossary', facts(WORDS));
+
+/** Builds a glossary of only these terms. */
+export const glossaryOf = (terms: readonly string[]) =>
+  section('Glossary', facts(WORDS.filter(([word]) => terms.includes(word))));

@@ -43,7 +43,7 @@ it('the verdict names the best design on the same hardware, and the gain and cos
     '150–300 ms, 7 nodes',
   ]);
   expect(verdict()).toBe(
-    '150–300 ms with PreVote is best 0.50% split votes against 5.8% at 150–300 ms without PreVote. The p99 gap is within chance. With 7 nodes and no PreVote: a p99 140 ms shorter, for two more servers.',
+    '150–300 ms with PreVote is best for 5 nodes 0.50% split votes against 5.8% at 150–300 ms without PreVote. The p99 gap is within chance. With 7 nodes and no PreVote: a p99 140 ms shorter, for two more servers.',
   );
   await click(open.button(/^Use PreVote/));
   await open.pass(1500);
@@ -74,7 +74,7 @@ it('the histogram, the CSV and the report have the measured rows of the table', 
     [...document.querySelectorAll('[role=menuitem]')].findLast((item) => /Report/.test(item.textContent)),
   );
   await open.pass(200);
-  expect(lastCall('exportComparison')).toMatchObject({
+  expect(lastCall('compareRuns')).toMatchObject({
     runIds: rows.map(({ id }) => id),
     baseline: plain.runId,
   });

@@ -1,7 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
 import { same } from '../../../shared/basics/same';
-import type { Block } from '../../../shared/blocks/blocks';
+import { blocksOf, facts, type Block } from '../../../shared/blocks/blocks';
+import { FAILURES } from '../../../shared/cluster/failures';
 import { failureTables } from '../../../shared/blocks/failureBlocks';
 import { setupKey, type Setup } from '../../../shared/pools/setup';
 import { failureTable } from '../../../shared/sweep/failureTable';
@@ -100,7 +101,8 @@ export const useFailuresStore = defineStore('failures', () => {
       const { cell, values } = question;
       cells[cell] = { cell, values, state: 'done', problem: null, summary: await demand(question) };
     }
-    return { tables: failureTables(layout, cells) };
+    const key = facts(layout.failures.map((name) => [name, FAILURES[name].about]));
+    return { tables: blocksOf(failureTables(layout, cells), key) };
   }
 
   return {

@@ -1,4 +1,4 @@
-import { asSentence, count } from '../../../shared/basics/format';
+import { asSentence, count, rangeInWords } from '../../../shared/basics/format';
 import { adviceEvidence, assumptionSection } from '../../../shared/blocks/adviceBlocks';
 import {
   blocksOf,
@@ -74,7 +74,12 @@ export function liveNotePage(note: LiveNote, origin: NoteOrigin): string {
     text(words.warnings, 'warn'),
     designTable(front, rows, tableCaption(note, front.length)),
     downtimeByDesign(front, rows, goals.p99DowntimeMs),
-    section('Reasons', text(words.note), list(rows.flatMap(({ offer }) => offer ?? []))),
+    section('The reason for this advice', text(words.note)),
+    evidence.recommended !== null &&
+      section(
+        { text: 'What else would help', detail: `predicted, against ${rangeInWords(evidence.recommended)}` },
+        list(rows.flatMap(({ offer }) => offer ?? [])),
+      ),
     viewSections(note),
     section(
       'Measurements',
@@ -116,7 +121,13 @@ function viewSections({ width, minimum, failures, evidence, colourAt }: LiveNote
       blocksFor(minimum, ({ tradeOff, request }) =>
         tradeOff.line.length === 0
           ? text('This system has no election timeout to vary.', 'soft')
-          : [figure(tradeOffFigure({ ...tradeOff, colourOf: colourAt }, request), TRADE_OFF_CAPTION)],
+          : [
+              figure(
+                tradeOffFigure({ ...tradeOff, colourOf: colourAt }, request),
+                TRADE_OFF_CAPTION,
+                'The recommended range is that of the prediction.',
+              ),
+            ],
       ),
     ),
     section(

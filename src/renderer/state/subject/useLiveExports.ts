@@ -2,7 +2,7 @@ import { computed } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { JudgedComparison } from '../../../shared/contract/calls';
 import { rangesTable } from '../../../shared/pools/tables';
-import { predictedExperimentOf, type Setup } from '../../../shared/pools/setup';
+import { testedOnLive, type Setup } from '../../../shared/pools/setup';
 import { liveRequest } from '../../../shared/predict/liveRequest';
 import type { NoteOrigin } from '../../../shared/report/designNote';
 import { resultsInName } from '../../../shared/results/exportName';
@@ -46,7 +46,7 @@ export function useLiveExports() {
   const saving = useSaving();
 
   const measured = computed(() => table.rows.flatMap((row) => row.measured ?? []));
-  const clusterName = (setup: Setup): string => resultsInName([{ experiment: predictedExperimentOf(setup) }]);
+  const clusterName = (setup: Setup): string => resultsInName([testedOnLive(setup)]);
 
   function saveTable(): void {
     const [setup, { goals }] = [tuning.healthy, measurement];
