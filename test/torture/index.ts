@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SafetyOfRun } from '../../src/lab/processes/runSafety';
 import { childSpawner } from '../../src/lab/spawn/childSpawner';
-import { settingsLine } from '../../src/terminal/io/runSummary';
+import { settingsLine } from '../../src/shared/results/runs/settingsLine';
 import { messageOf } from '../../src/shared/basics/errors';
 import { plural } from '../../src/shared/basics/format';
 import { measuredOrdeal } from './measuredOrdeal';

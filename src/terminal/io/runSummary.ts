@@ -1,17 +1,11 @@
 import type { Proportion } from '../../shared/basics/estimates';
-import { count, percent, percentTick, plural, rangeInWords } from '../../shared/basics/format';
+import { count, percentTick } from '../../shared/basics/format';
 import { nodeLetter } from '../../shared/basics/ids';
 import { lead, text, type Tone } from '../../shared/blocks/blocks';
 import { runBlocks, violationBlocks } from '../../shared/blocks/runBlocks';
-import { hasClients, loadInWords } from '../../shared/cluster/load';
-import type { CommonSettings } from '../../shared/cluster/settings';
-import { delayInWords } from '../../shared/delays/delayWords';
-import { hasLatencyLink } from '../../shared/delays/places';
-import { placesInWords } from '../../shared/delays/placesText';
 import { durabilityOf } from '../../shared/experiment/chargedWrites';
 import { crashOf, type Experiment } from '../../shared/experiment/experiment';
 import { trialsInWords } from '../../shared/experiment/experimentKinds';
-import { mayEndEarly } from '../../shared/experiment/failureTrials';
 import { stretchOf } from '../../shared/experiment/stretching';
 import { addedDelayOf } from '../../shared/predict/addedDelay';
 import type { RunAgreement } from '../../shared/predict/agreement';
@@ -25,11 +19,9 @@ import {
   type TargetVerdict,
 } from '../../shared/results/target';
 import { winnersOf, type Winner } from '../../shared/results/wins';
-import { assumptionsInWords, switchesInWords } from '../../shared/settings/assumptions';
-import { SYSTEMS } from '../../shared/systems';
 import { blocksAsText } from './blockLines';
 import { distributionLabel } from '../../shared/delays/distribution';
-import { hasUnknownLinks } from '../../shared/results/runs/inexactSettings';
+import { settingsLine } from '../../shared/results/runs/settingsLine';
 
 /**
  * Returns a run summary as the object that `--json` prints, with its keys in a fixed order. Optional results, such as
@@ -125,50 +117,6 @@ export function summaryAsText(
     decision && text(decision.inWords, VERDICT_TONES[decision.verdict]),
     text(summary.runFolder && `Saved to ${summary.runFolder}`),
   ]);
-}
-
-/** Formats an experiment's settings as one line: `simulated · 5 nodes · 150–300 ms · …`. */
-export function settingsLine(
-  experiment: Experiment,
-  summary: RunSummary | null,
-  unknownSettings: readonly string[] = [],
-): string {
-  const { engine, system, cluster, kind, failure, outageMs, observeMs, seed } = experiment;
-  return [
-    ...(failure === undefined ? [] : [failure]),
-    ...(system === undefined ? [] : [SYSTEMS[system].name]),
-    ...(engine === 'simulation' ? ['simulated'] : []),
-    ...clusterInWords(cluster, assumptionsInWords(experiment, unknownSettings, summary), {
-      areLinksUnknown: hasUnknownLinks({ unknownSettings }),
-    }),
-    ...(kind === 'leader-crash' ? [experiment.fast === true ? 'fast mode' : experiment.crash] : []),
-    ...(outageMs === null ? [] : [`for ${outageMs} ms`]),
-    ...(observeMs === null
-      ? []
-      : [`${failure && mayEndEarly(experiment) ? 'up to ' : ''}${observeMs} ms each`]),
-    `seed ${seed}`,
-  ].join(' · ');
-}
-
-/** @param assumptions phrases from `assumptionsInWords`; by default, only those for PreVote and CheckQuorum */
-export function clusterInWords(
-  cluster: CommonSettings,
-  assumptions = switchesInWords(cluster),
-  { assumesHeartbeat = false, areLinksUnknown = false } = {},
-): string[] {
-  return [
-    plural(cluster.nodes, 'node'),
-    rangeInWords(cluster),
-    `heartbeat ${cluster.heartbeatMs} ms${assumesHeartbeat ? ' (assumed)' : ''}`,
-    ...(areLinksUnknown ? ['latency unknown'] : []),
-    ...(hasLatencyLink(cluster) && !areLinksUnknown
-      ? [`latency ${delayInWords(cluster.latency)}${cluster.places ? ' within a site' : ''}`]
-      : []),
-    ...(cluster.places ? [placesInWords(cluster.places)] : []),
-    ...(cluster.loss > 0 ? [`loss ${percent(cluster.loss)}`] : []),
-    ...(hasClients(cluster) ? [`load ${loadInWords(cluster)}`] : []),
-    ...assumptions,
-  ];
 }
 
 /** Returns the `wins` key of `--json`, by node letter, or no key if all nodes are alike. */

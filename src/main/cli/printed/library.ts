@@ -5,7 +5,7 @@ import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { axisLook } from '../../../shared/sweep/readings';
 import { progressInWords } from '../../../shared/sweep/sweepList';
-import { settingsLine } from '../../../terminal/io/runSummary';
+import { settingsLine } from '../../../shared/results/runs/settingsLine';
 import { decimal } from '../../../shared/blocks/cells';
 import type { Labelled } from '../../../shared/results/labels';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';

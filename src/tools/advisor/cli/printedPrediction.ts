@@ -58,7 +58,8 @@ import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import { timedFailureOf } from '../../../shared/systems/system';
-import { clusterInWords, rateAsJson, summaryAsJson, winnersAsJson } from '../../../terminal/io/runSummary';
+import { clusterInWords } from '../../../shared/results/runs/settingsLine';
+import { rateAsJson, summaryAsJson, winnersAsJson } from '../../../terminal/io/runSummary';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 import type { RangeAnswer } from '../computeAdvice';
 
