@@ -81,3 +81,22 @@ it('the manual’s search finds sections that contain all query words, ignoring 
   expect(search('STARTTIMERS heartbeat').map(({ place }) => place.split('#')[0])).toContain('scenarios');
   expect(search('startTimers zzzz')).toEqual([]);
 });
+
+it.each([
+  ['"split vote"', 'split vote'],
+  ['“split vote”', 'split vote'],
+  ['‘split vote’', 'split vote'],
+  ['What is PreVote?', 'what is prevote'],
+  ['¿PreVote, (CheckQuorum) ?!', 'prevote checkquorum'],
+  ['`--json`.', '--json'],
+  ['Live’s table', "Live's table"],
+  ['150-300', '150–300'],
+])('the manual’s search reads %s as %s', (typed, plain) => {
+  expect(search(plain)).not.toEqual([]);
+  expect(search(typed)).toEqual(search(plain));
+});
+
+it('the manual’s search looks for punctuation that is the whole query, such as a key', () => {
+  const excerpts = search('?').map(({ title, excerpt }) => title + excerpt);
+  expect(new Set(excerpts.map((text) => text.includes('?')))).toEqual(new Set([true]));
+});

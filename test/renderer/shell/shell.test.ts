@@ -222,6 +222,7 @@ describe('actions', () => {
     expect(names('rest')).toEqual(['Restart crashed']);
     expect(names('timers al')).toEqual(['Align timers']);
     expect(names('crash')).toEqual(['Crash leader', 'Restart crashed']);
+    expect(names('“crash leader”?')).toEqual(['Crash leader']);
     expect(names('sigkill')).toEqual(['Crash leader']);
     expect(names('nothing such')).toEqual([]);
     expect(names('').length).toBe(Object.keys(useActions()).length);

@@ -1,3 +1,4 @@
+import { folded, questionWords } from '../../../shared/basics/searchWords';
 import { GROUPS, plainText } from './pages';
 
 export interface Hit {
@@ -18,17 +19,15 @@ const SECTIONS = GROUPS.flatMap(({ pages }) => pages).flatMap((page) =>
   })),
 );
 
-export const wordsOf = (query: string): string[] => query.toLowerCase().split(/\s+/).filter(Boolean);
-
 /**
  * Returns the manual sections that contain every query word. Sections of `openPage` that contain the whole phrase rank
  * first, then title matches, then other whole-phrase matches.
  */
 export function search(query: string, openPage = ''): readonly Hit[] {
-  const words = wordsOf(query);
+  const words = questionWords(query);
   const phrase = words.join(' ');
   return SECTIONS.flatMap(({ place, title, text }) => {
-    const [head, body] = [title.toLowerCase(), text.toLowerCase()];
+    const [head, body] = [folded(title), folded(text)];
     if (!words.every((word) => head.includes(word) || body.includes(word))) return [];
     const isHere = place.startsWith(`${openPage}#`) && (head.includes(phrase) || body.includes(phrase));
     const rank = isHere ? -1 : words.every((word) => head.includes(word)) ? 0 : body.includes(phrase) ? 1 : 2;

@@ -1,5 +1,5 @@
 import { onBeforeUnmount, reactive, ref, shallowRef, type ShallowRef } from 'vue';
-import { wordsOf } from './search';
+import { folded, questionWords } from '../../../shared/basics/searchWords';
 
 const BLOCKS = 'p, li, th, td, pre, section';
 
@@ -12,9 +12,9 @@ export function useMatches(reader: Readonly<ShallowRef<HTMLElement | null>>) {
   /** Marks the whole phrase if `section` has it, and otherwise each word. Its first match becomes the current one. */
   function mark(query: string, section?: Element): void {
     const page = reader.value;
-    const words = wordsOf(query).map((word) => word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    const words = questionWords(query).map((word) => word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
     const find = (joint: string): Range[] =>
-      page === null || words.length === 0 ? [] : rangesOf(page, new RegExp(words.join(joint), 'gi'));
+      page === null || words.length === 0 ? [] : rangesOf(page, new RegExp(words.join(joint), 'g'));
     const isInSection = ({ startContainer }: Range): boolean => section?.contains(startContainer) ?? false;
     const phrases = find('\\s+');
     ranges.value = phrases.some(isInSection) ? phrases : find('|');
@@ -63,7 +63,7 @@ function highlight(name: 'match' | 'current-match', ranges: readonly Range[]): v
   if (typeof Highlight !== 'undefined') CSS.highlights.set(name, new Highlight(...ranges));
 }
 
-/** Finds a global pattern in an element's text. A match may span inline elements, such as links and code. */
+/** Finds a global pattern in an element's `folded` text. A match may span inline elements, such as links and code. */
 function rangesOf(root: Element, pattern: RegExp): Range[] {
   const pieces: { readonly node: Node; readonly from: number }[] = [];
   const blockOf = (node: Node | undefined) => node?.parentElement?.closest(BLOCKS);
@@ -74,7 +74,7 @@ function rangesOf(root: Element, pattern: RegExp): Range[] {
     pieces.push({ node, from: text.length });
     text += node.nodeValue ?? '';
   }
-  return [...text.matchAll(pattern)].flatMap(({ 0: match, index: start }) => {
+  return [...folded(text).matchAll(pattern)].flatMap(({ 0: match, index: start }) => {
     const end = start + match.length;
     const first = pieces.findLast(({ from }) => from <= start);
     const last = pieces.findLast(({ from }) => from < end);
