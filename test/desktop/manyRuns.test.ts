@@ -31,6 +31,8 @@ it('a long list draws few rows, works by keyboard, and can be deleted without th
 
   await page.getByLabel('Search runs').fill('copy-200.');
   await page.getByText('1 of 300; 297 selected not shown').waitFor();
+  await window.button('Delete 1').waitFor();
+  await page.getByLabel('Search runs').fill('');
   await window.button('Delete 298').click();
   await page.getByText('298 runs deleted. Your own files stay in').waitFor();
   await page.getByRole('button', { name: /^Trash \(/ }).press('Enter');

@@ -50,6 +50,18 @@ describe('stored runs', () => {
     expect(names()).toHaveLength(2);
   });
 
+  it.each([false, true])('are not deleted while a search hides them (pinned: %s)', async (isPinned) => {
+    const { lab, button, text } = await twoRuns();
+    if (isPinned) await click(button('Pin Wide'));
+    await click(document.querySelector('[aria-label="Select all listed runs"]')!);
+    await click(button('Tags'));
+    await click(button(/^wan ?1$/));
+    expect(text()).toContain('1 selected not shown');
+    await click(button('Delete 1'));
+    if (isPinned) await click(document.querySelector('[role="dialog"] footer')!.lastElementChild!);
+    expect(lab.runs.map(({ name }) => name)).toEqual(['Narrow']);
+  });
+
   it('are deleted with their row’s bin, which asks first if the run is pinned', async () => {
     const { lab, button, text } = await twoRuns();
     await click(button('Pin Wide'));

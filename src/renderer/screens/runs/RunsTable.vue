@@ -92,7 +92,7 @@ function restoreScroll(): void {
 onMounted(restoreScroll);
 watch(() => store.answered, restoreScroll);
 
-const isAllChosen = computed(() => props.runIds.every((runId) => store.chosen.has(runId)));
+const isAllChosen = computed(() => store.chosenShown.length === props.runIds.length);
 
 function toggleAll({ target }: Event): void {
   store.toggleAll();
@@ -120,8 +120,8 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
             <input
               type="checkbox"
               :checked="isAllChosen"
-              :indeterminate="store.chosen.size > 0 && !isAllChosen"
-              :aria-label="store.chosen.size === 0 ? 'Select all listed runs' : 'Clear the selection'"
+              :indeterminate="store.chosenShown.length > 0 && !isAllChosen"
+              :aria-label="store.chosenShown.length === 0 ? 'Select all listed runs' : 'Clear the selection'"
               @change="toggleAll"
             />
           </th>

@@ -53,10 +53,10 @@ const selected = computed(() => (table.chosen.size === 0 ? '' : ` ${count(table.
 
 const total = computed(() => store.listing?.runIds.length ?? 0);
 const counted = computed(() => {
-  const { found, chosen } = table;
+  const { found, chosen, chosenShown } = table;
   if (found === null || total.value === 0) return '';
   if (found.length === total.value) return plural(total.value, 'run');
-  const hidden = chosen.size - found.filter((runId) => chosen.has(runId)).length;
+  const hidden = chosen.size - chosenShown.length;
   return `${count(found.length)} of ${count(total.value)}${hidden > 0 ? `; ${count(hidden)} selected not shown` : ''}`;
 });
 
@@ -104,13 +104,13 @@ onBeforeUnmount(store.close);
             v-model="table.query"
             type="search"
             aria-label="Search runs"
-            placeholder="name, tag, 150-300, pre-vote, simulation…"
+            placeholder="name, tag, 150-300, 3 nodes, no PreVote…"
             @keydown.esc="table.query = ''"
           />
         </span>
         <TagsMenu />
         <span class="space truncate soft small" role="status">{{ store.deleting ?? counted }}</span>
-        <DeleteSelected>Delete{{ selected }}</DeleteSelected>
+        <DeleteSelected />
         <UiButton
           :icon="GitCompareArrows"
           small

@@ -78,6 +78,8 @@ export const useRunTableStore = defineStore('runTable', () => {
 
   /** IDs of the selected runs, in the order of choice. The first is the baseline of a comparison. */
   const chosen = shallowRef<ReadonlySet<string>>(new Set());
+  /** The selected runs that the search shows. The others stay selected for a comparison, and are never deleted. */
+  const chosenShown = computed(() => found.value?.filter((runId) => chosen.value.has(runId)) ?? []);
   let lastChosen = '';
   watch(
     () => runs.listing,
@@ -98,9 +100,9 @@ export const useRunTableStore = defineStore('runTable', () => {
     lastChosen = runId;
   }
 
-  /** Clears the selection or, if there is none, selects all matching runs. */
+  /** Clears the selection or, if none of it is shown, selects the matching runs instead. */
   function toggleAll(): void {
-    chosen.value = new Set(chosen.value.size === 0 ? found.value : []);
+    chosen.value = new Set(chosenShown.value.length === 0 ? found.value : []);
   }
 
   return {
@@ -113,6 +115,7 @@ export const useRunTableStore = defineStore('runTable', () => {
     found,
     infoOf,
     chosen,
+    chosenShown,
     toggle,
     toggleAll,
   };
