@@ -1,6 +1,6 @@
 import { cached } from '../../shared/basics/cache';
 import { canonical } from '../../shared/basics/same';
-import { searchedText, searchFor } from '../../shared/basics/search';
+import { SearchIndex } from '../../shared/basics/search';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import { asRun } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -10,18 +10,18 @@ import { methodOf, taskOf } from '../../shared/pools/method';
 import { hasTrials, isMeasuredRun } from '../../shared/pools/result';
 import { clusterKey } from '../../shared/pools/design';
 import { beyondSetup, setupKey, setupOf } from '../../shared/pools/setup';
-import { nameResults } from '../../shared/results/naming';
 import {
-  LISTED_PATHS,
+  listNames,
   MOST_RUNS_PER_ROW,
   type ClusterRun,
   type ClusterRunsRequest,
   type ListedRun,
+  type ListNames,
   type RunListing,
   type RunSearch,
 } from '../../shared/results/runs/listing';
 import { hasUnknownSettings, type RunHead, type RunInfo } from '../../shared/results/runs/run';
-import { textsOfRun } from '../../shared/results/runs/search';
+import { asksForResults, textsOfRun } from '../../shared/results/runs/search';
 import { figuresOf, needsFigures, sortedRuns } from '../../shared/results/runs/sorting';
 
 export interface RunSource {
@@ -43,12 +43,15 @@ export class RunCatalog {
   /** Whether `#heads` is a read that has not begun yet, which further callers can share. */
   #isQueued = false;
 
-  readonly #textOf = perRun((head) => searchedText(textsOfRun(head)));
   readonly #infoOf = perRun(({ runId }) => this.source.infoOf(runId));
   readonly #figuresOf = perRun(async ({ runId }) => figuresOf(await this.source.infoOf(runId)));
   readonly #clusterOf = perSettings((experiment) => clusterKey(setupOf(experiment)));
   readonly #rowOf = perSettings(rowKey);
   readonly #names = new WeakMap<readonly RunHead[], ListNames>();
+  readonly #indexes = {
+    settings: new WeakMap<readonly RunHead[], Promise<SearchIndex<RunHead>>>(),
+    results: new WeakMap<readonly RunHead[], Promise<SearchIndex<RunHead>>>(),
+  };
 
   constructor(private readonly source: RunSource) {}
 
@@ -71,18 +74,22 @@ export class RunCatalog {
   }
 
   async find({ query, order }: RunSearch): Promise<string[]> {
-    const matches = searchFor(query);
-    const found = await this.source.map(await this.#heads, async (head) => {
-      if (query !== '' && !matches(this.#textOf(head))) return [];
-      return { head, figures: needsFigures(order.by) ? await this.#figuresOf(head) : null };
-    });
-    return sortedRuns(found.flat(), order).map(({ runId }) => runId);
+    const heads = await this.#heads;
+    const matching = query === '' ? heads : (await this.#indexFor(query, heads)).find(query);
+    const found = await this.source.map(matching, async (head) => ({
+      head,
+      figures: needsFigures(order.by) ? await this.#figuresOf(head) : null,
+    }));
+    return sortedRuns(found, order).map(({ runId }) => runId);
   }
 
   async describe(runIds: readonly string[]): Promise<ListedRun[]> {
     const { labels } = this.#namesOf(await this.#heads);
     const infos = await this.source.map(runIds, (runId) => this.source.infoOf(runId));
-    return infos.flatMap((info) => (info === null ? [] : { ...info, label: labels.get(info.runId) ?? '' }));
+    // The settings of a run that has lost them are placeholders.
+    const labelOf = ({ runId, damage }: RunInfo): string =>
+      damage?.settings === 'lost' ? '' : (labels.get(runId)?.join(', ') ?? '');
+    return infos.flatMap((info) => (info === null ? [] : { ...info, label: labelOf(info) }));
   }
 
   async ofCluster({ cluster, selectedId }: ClusterRunsRequest): Promise<ClusterRun[]> {
@@ -104,32 +111,23 @@ export class RunCatalog {
     );
   }
 
+  #indexFor(query: string, heads: readonly RunHead[]): Promise<SearchIndex<RunHead>> {
+    const depth = asksForResults(query) ? 'results' : 'settings';
+    return cached(this.#indexes[depth], heads, async () => {
+      const { labels } = this.#namesOf(heads);
+      const index = new SearchIndex<RunHead>();
+      await this.source.map(heads, async (head) => {
+        // Only its damage tells whether a run with unknown settings has lost them all.
+        const info = depth === 'results' || hasUnknownSettings(head) ? await this.#infoOf(head) : null;
+        index.add(head, textsOfRun(info ?? head, labels.get(head.runId)));
+      });
+      return index;
+    });
+  }
+
   #namesOf(heads: readonly RunHead[]): ListNames {
     return cached(this.#names, heads, () => listNames(heads));
   }
-}
-
-interface ListNames {
-  readonly shared: readonly string[];
-  /** The label of each run, by its id. */
-  readonly labels: ReadonlyMap<string, string>;
-}
-
-/** Names the oldest run of each set of settings, so that a new run renumbers no variant, and gives the others its label. */
-function listNames(heads: readonly RunHead[]): ListNames {
-  const alike = [
-    ...Map.groupBy(heads.toReversed(), (head) =>
-      hasUnknownSettings(head) ? head : head.experiment.cluster,
-    ).values(),
-  ];
-  const { shared, labels } = nameResults(
-    alike.flatMap(([first]) => first ?? []),
-    LISTED_PATHS,
-  );
-  const byRun = alike.flatMap((runs, at) =>
-    runs.map(({ runId }) => [runId, labels[at]?.join(', ') ?? ''] as const),
-  );
-  return { shared, labels: new Map(byRun) };
 }
 
 /** Equal for experiments whose runs `poolsOf` would put into one row, as far as the settings alone tell. */

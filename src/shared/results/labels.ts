@@ -38,6 +38,7 @@ export interface Labelled {
   readonly pinned: boolean;
 }
 
-export function labelWords({ name, tags, note, pinned }: Labelled): string[] {
-  return [name, ...tags, note, ...(pinned ? ['pinned'] : [])];
+/** Returns what a search knows of a run or sweep from the user's own labels. */
+export function labelTexts({ name, tags, note, pinned }: Labelled): { labels: string[]; notes: string[] } {
+  return { labels: [name, ...tags, ...(pinned ? ['pinned'] : [])], notes: [note] };
 }

@@ -88,6 +88,11 @@ function partsOf({
   });
 }
 
+/** Returns the phrase for each setting of a result, usual or not. */
+export function phrasesOf(result: Tested): string[] {
+  return partsOf(result).map(({ phrase }) => phrase);
+}
+
 /** Numbers the values that have the same phrase: "2 faults at fixed times (variant 1)". */
 function distinguished(parts: readonly Part[]): Part[] {
   const variants = new Map<string, Map<string, number>>();

@@ -1,4 +1,6 @@
-import type { Labelled } from './labels';
+import type { Searchable } from '../basics/search';
+import { labelTexts, type Labelled } from './labels';
+import { renamedPart } from './resultId';
 
 /** The outcome of deleting a run or sweep. */
 export interface Deletion {
@@ -17,6 +19,18 @@ export interface DeletedResult extends Labelled {
   /** Null if the result cannot be read. */
   readonly startedAt: string | null;
   readonly deletedAt: string;
+}
+
+/** The trash knows a run's settings only from its generated name, so each part of a name is a label. */
+export function textsOfDeleted(result: DeletedResult): Searchable {
+  const { labels, notes } = labelTexts(result);
+  const parts = labels.flatMap((label) => label.split(', '));
+  const isOff = (part: string): boolean => part.startsWith('no ');
+  return {
+    labels: [...parts.filter((part) => !isOff(part)), result.id, renamedPart(result.id), result.kind],
+    defaults: parts.filter(isOff),
+    notes,
+  };
 }
 
 export interface TrashContents {

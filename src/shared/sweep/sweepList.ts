@@ -1,21 +1,44 @@
 import { count, plural } from '../basics/format';
-import { withAllWords } from '../basics/search';
+import { SearchIndex, type Searchable } from '../basics/search';
 import { KIND_WORDS } from '../experiment/experimentKinds';
-import { labelWords } from '../results/labels';
+import { labelTexts } from '../results/labels';
+import { renamedPart } from '../results/resultId';
 import { flagOf, SETTINGS } from '../settings/settings';
 import type { SweepInfo } from './sweepData';
+import { sweepAssumptions } from './baseFacts';
 import { kindsOf } from './grid';
+import { axisLook } from './readings';
 
-/** Returns the sweeps that match every query word in their name, tags, note, id, kind, engine or varied settings. */
-export function searchSweeps(sweeps: readonly SweepInfo[], query: string): SweepInfo[] {
-  return withAllWords(sweeps, query, textsOf);
+/** Prepares a search of sweeps by every label that the window or `raft-lab sweeps` shows, and by their kind. */
+export function sweepIndex(sweeps: readonly SweepInfo[]): SearchIndex<SweepInfo> {
+  return SearchIndex.of(sweeps, textsOf);
 }
 
-function textsOf(info: SweepInfo): string[] {
-  const { sweepId, sweep } = info;
+function textsOf(info: SweepInfo): Searchable {
+  const { sweepId, sweep, damage } = info;
+  const { labels, notes } = labelTexts(info);
   const kinds = kindsOf(sweep).flatMap((kind) => [kind, KIND_WORDS[kind].title]);
-  const varied = sweep.axes.flatMap(({ parameter }) => [flagOf(parameter), SETTINGS[parameter].label]);
-  return [...labelWords(info), sweepId, sweep.base.engine, ...kinds, ...varied];
+  const varied = sweep.axes.flatMap((axis) => [
+    flagOf(axis.parameter),
+    SETTINGS[axis.parameter].label,
+    axisInWords(axis),
+  ]);
+  const state = [progressInWords(info), ...(damage === null ? [] : ['damaged'])];
+  return {
+    labels: [...labels, sweepId, renamedPart(sweepId), sweep.base.engine, ...kinds, ...varied, ...state],
+    // "latency" asks for the sweeps that vary it. A sweep without axes has lost its definition.
+    defaults: sweep.axes.length === 0 ? [] : sweepAssumptions(sweep),
+    notes,
+  };
+}
+
+/** Formats what a sweep varies, with the numbers of values: "Latency (3) × Loss (2)". */
+export function axesInWords({ sweep }: SweepInfo): string {
+  return sweep.axes.map(axisInWords).join(' × ');
+}
+
+function axisInWords(axis: SweepInfo['sweep']['axes'][number]): string {
+  return `${axisLook(axis).label} (${axis.values.length})`;
 }
 
 /** Formats a stopped sweep's progress, such as "complete" or "3 of 6 cells done, 1 failed". */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { searchSweeps } from '../../../src/shared/sweep/sweepList';
+import { sweepIndex } from '../../../src/shared/sweep/sweepList';
 import { reduceSweep, sweepViewOf } from '../../../src/renderer/state/experiments/sweepView';
 import type { SweepCell, SweepProgress } from '../../../src/shared/sweep/sweepData';
 import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
@@ -72,7 +72,15 @@ describe('earlier sweeps', () => {
     ['STEADY loss', ['B']],
     ['timeout-width', ['A']],
     ['steady latency', []],
+    ['Loss (2)', ['B']],
+    ['Loss (3)', []],
+    ['PreVote', []],
+    ['PreVote off · complete', ['A', 'B']],
   ])('are found by %j', (query, names) => {
-    expect(searchSweeps(all, query).map(({ name }) => name)).toEqual(names);
+    expect(
+      sweepIndex(all)
+        .find(query)
+        .map(({ name }) => name),
+    ).toEqual(names);
   });
 });

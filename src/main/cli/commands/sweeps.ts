@@ -1,6 +1,6 @@
 import { listSweeps } from '../../../lab/sweep/library';
 import { sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
-import { searchSweeps } from '../../../shared/sweep/sweepList';
+import { sweepIndex } from '../../../shared/sweep/sweepList';
 import { cleanUpAfterKilledLabs } from '../../../service/folders';
 import { command, several } from '../../../terminal/commandLine/command';
 import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
@@ -16,7 +16,7 @@ export const sweeps = command({
   async run(flags, words) {
     await cleanUpAfterKilledLabs(runsFolderOf(flags));
     const folder = sweepsFolderFor(runsFolderOf(flags));
-    const found = searchSweeps(await listSweeps(folder), words.join(' '));
+    const found = sweepIndex(await listSweeps(folder)).find(words.join(' '));
     if (flags.json) print(JSON.stringify(found.map(sweepForJson), null, 2));
     else if (found.length === 0) {
       note(`No sweeps in ${folder}${words.length === 0 ? '' : ' match these words'}.`);

@@ -3,9 +3,8 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import type { RunInfo } from '../../../shared/results/runs/run';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
-import { axisLook } from '../../../shared/sweep/readings';
-import { progressInWords } from '../../../shared/sweep/sweepList';
-import { settingsLine } from '../../../shared/results/runs/settingsLine';
+import { axesInWords, progressInWords } from '../../../shared/sweep/sweepList';
+import { listedSettings } from '../../../shared/results/runs/settingsLine';
 import { decimal } from '../../../shared/blocks/cells';
 import type { Labelled } from '../../../shared/results/labels';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
@@ -23,11 +22,9 @@ export function headLine({ name, pinned, tags }: Labelled, marks: readonly strin
 
 /** Formats a run for a listing: three lines, plus one each for damage and unknown settings. */
 export function runLine(info: RunInfo): string {
-  const { runId, imported, summary, damage } = info;
-  const experiment = withoutPlaceholders(info);
+  const { runId, experiment, imported, summary, damage } = info;
   const unknown = damage?.settings === 'lost' ? null : inexactSettingsInWords([info]);
-  const settings =
-    damage?.settings === 'lost' ? 'settings n/a' : settingsLine(experiment, summary, info.unknownSettings);
+  const settings = damage?.settings === 'lost' ? 'settings n/a' : listedSettings(info).join(' · ');
   const marks = [...(damage === null ? [] : ['damaged']), ...(imported === null ? [] : ['imported'])];
   const { splitVoteRate } = summary ?? {};
   const p50Ms = summary?.downtimeMs.p50 ?? null;
@@ -48,17 +45,6 @@ export function runLine(info: RunInfo): string {
   ].join('\n');
 }
 
-/** Returns a run's experiment without the placeholders for unknown settings that `settingsLine` would print. */
-function withoutPlaceholders({ experiment, unknownSettings = [] }: RunInfo): RunInfo['experiment'] {
-  return {
-    ...experiment,
-    ...(unknownSettings.includes('outageMs') && { outageMs: null }),
-    ...(unknownSettings.includes('cluster.clientLoadPerSecond') && {
-      cluster: { ...experiment.cluster, clientLoadPerSecond: 0 },
-    }),
-  };
-}
-
 /** Formats a run's trial count: `300 trials`, or `22 of 300 trials` if a fixed-length run stopped early. */
 function trialsInRun(info: RunInfo): string {
   const { summary } = info;
@@ -71,7 +57,7 @@ function trialsInRun(info: RunInfo): string {
 /** Formats a sweep for a listing: three lines, plus one if the sweep is damaged. */
 export function sweepLine(info: SweepInfo): string {
   const { sweepId, sweep, trialsDone, damage } = info;
-  const axes = sweep.axes.map((axis) => `${axisLook(axis).label} (${axis.values.length})`).join(' × ');
+  const axes = axesInWords(info);
   // A sweep without axes has lost its definition, so its base is a placeholder.
   const assumed = axes === '' ? '' : `  ${colors.dim(sweepAssumptions(sweep).join(' · '))}`;
   return [

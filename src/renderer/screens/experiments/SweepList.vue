@@ -2,8 +2,7 @@
 import { computed, ref } from 'vue';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { count, dayAndTime } from '../../basics/format';
-import { axisLook } from '../../../shared/sweep/readings';
-import { searchSweeps, progressInWords } from '../../../shared/sweep/sweepList';
+import { axesInWords, progressInWords, sweepIndex } from '../../../shared/sweep/sweepList';
 import KeepTools from '../../widgets/labels/KeepTools.vue';
 import LabelMarks from '../../widgets/labels/LabelMarks.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
@@ -17,13 +16,16 @@ function stateOf(info: SweepInfo): string {
 }
 
 const query = ref('');
+const index = computed(() => sweepIndex(sweeps.list ?? []));
 const found = computed(() =>
-  searchSweeps(sweeps.list ?? [], query.value).toSorted((a, b) => Number(b.pinned) - Number(a.pinned)),
+  (query.value === '' ? (sweeps.list ?? []) : index.value.find(query.value)).toSorted(
+    (a, b) => Number(b.pinned) - Number(a.pinned),
+  ),
 );
 const rows = computed(() =>
   found.value.map((info) => ({
     info,
-    axes: info.sweep.axes.map((axis) => `${axisLook(axis).label} (${axis.values.length})`).join(' × '),
+    axes: axesInWords(info),
     engine: info.sweep.base.engine,
     trials: count(info.trialsDone),
     started: dayAndTime(info.startedAt),

@@ -1,11 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { count, duration, interval, percent, UNKNOWN } from '../../../shared/basics/format';
-import { hasLatencyLink } from '../../../shared/delays/places';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
-import type { ListedRun } from '../../../shared/results/runs/listing';
+import { latencyCell, timeoutsCell, type ListedRun } from '../../../shared/results/runs/listing';
 import type { RunInfo } from '../../../shared/results/runs/run';
-import { delayInShort } from '../../../shared/delays/delayWords';
 import { linksInWords } from '../../../shared/delays/placesText';
 import { whyNoRate } from '../../../shared/results/headlineRate';
 import { hasUnknownLinks, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
@@ -55,23 +53,14 @@ const STARTED = 0;
 const LATENCY = 2;
 const SPLITS = 4;
 
-function latencyOf(run: RunInfo): string {
-  if (run.damage?.settings === 'lost') return UNKNOWN;
-  if (hasUnknownLinks(run)) return 'unknown';
-  const { cluster } = run.experiment;
-  if (!hasLatencyLink(cluster)) return 'by site';
-  return `${delayInShort(cluster.latency)}${cluster.places ? ' in a site' : ''}`;
-}
-
 function cellsOf(run: RunInfo): readonly string[] {
-  const { startedAt, experiment } = run;
-  const { cluster: c } = experiment;
+  const isLost = run.damage?.settings === 'lost';
   const summary = summaryOf(run);
   const isStuck = summary?.availability?.outcome === 'stuck';
   return [
-    dayAndTime(startedAt),
-    run.damage?.settings === 'lost' ? UNKNOWN : `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
-    latencyOf(run),
+    dayAndTime(run.startedAt),
+    isLost ? UNKNOWN : timeoutsCell(run),
+    isLost ? UNKNOWN : latencyCell(run),
     trialsOf(run),
     summary === null || whyNoRateOf(run) !== null
       ? UNKNOWN

@@ -12,15 +12,15 @@ const runs = useRunsStore();
 const store = useRunTableStore();
 const tags = computed(() => runs.listing?.tags ?? []);
 
-const words = computed(() => store.query.split(/\s+/).filter((word) => word !== ''));
-/** A search takes a dash for a space, which keeps a tag one word of the query. */
-const wordOf = (tag: string): string => tag.replaceAll(/\s+/g, '-');
-const isChosen = (tag: string): boolean => words.value.includes(wordOf(tag));
+/** Commas keep each tag a phrase of its own in the query. */
+const phrases = computed(() => store.query.split(',').flatMap((phrase) => phrase.trim() || []));
+const phraseOf = (tag: string): string => tag.replaceAll(',', ';');
+const isChosen = (tag: string): boolean => phrases.value.includes(phraseOf(tag));
 const chosen = computed(() => tags.value.filter(({ tag }) => isChosen(tag)));
 
 function choose(tag: string, on: boolean): void {
-  const others = words.value.filter((word) => word !== wordOf(tag));
-  store.query = (on ? [...others, wordOf(tag)] : others).join(' ');
+  const others = phrases.value.filter((phrase) => phrase !== phraseOf(tag));
+  store.query = (on ? [...others, phraseOf(tag)] : others).join(', ');
 }
 </script>
 

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowReactive, shallowRef } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
-import { withAllWords } from '../../../shared/basics/search';
-import { labelWords } from '../../../shared/results/labels';
-import type { DeletedResult } from '../../../shared/results/trash';
+import { SearchIndex } from '../../../shared/basics/search';
+import { textsOfDeleted, type DeletedResult } from '../../../shared/results/trash';
 import { count, dayAndTime, UNKNOWN } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useSweepStore } from '../../state/experiments/sweepStore';
@@ -32,9 +31,8 @@ onMounted(async () => {
   }
 });
 
-const found = computed(() =>
-  withAllWords(deleted.value ?? [], query.value, (result) => [...labelWords(result), result.id, result.kind]),
-);
+const index = computed(() => SearchIndex.of(deleted.value ?? [], textsOfDeleted));
+const found = computed(() => index.value.find(query.value));
 const canRestore = (result: DeletedResult): boolean => !restoring.has(result) && !restored.has(result);
 const restorable = computed(() => found.value.filter(canRestore));
 const actionOf = (result: DeletedResult): string => (restored.has(result) ? 'Restored' : 'Restore');

@@ -10,13 +10,34 @@ import { assumptionsInWords, switchesInWords } from '../../settings/assumptions'
 import { SYSTEMS } from '../../systems';
 import type { RunSummary } from '../runStatistics';
 import { hasUnknownLinks } from './inexactSettings';
+import type { RunInfo } from './run';
 
 /** Formats an experiment's settings as one line: `simulated · 5 nodes · 150–300 ms · …`. */
-export function settingsLine(
+export function settingsLine(experiment: Experiment, summary: RunSummary | null): string {
+  return settingsPhrases(experiment, summary).join(' · ');
+}
+
+/** Returns the phrases of a stored run's line, without the placeholders for an unknown outage or load. */
+export function listedSettings({
+  experiment,
+  summary = null,
+  unknownSettings = [],
+}: Pick<RunInfo, 'experiment' | 'unknownSettings'> & Partial<Pick<RunInfo, 'summary'>>): string[] {
+  const known = {
+    ...experiment,
+    ...(unknownSettings.includes('outageMs') && { outageMs: null }),
+    ...(unknownSettings.includes('cluster.clientLoadPerSecond') && {
+      cluster: { ...experiment.cluster, clientLoadPerSecond: 0 },
+    }),
+  };
+  return settingsPhrases(known, summary, unknownSettings);
+}
+
+function settingsPhrases(
   experiment: Experiment,
   summary: RunSummary | null,
   unknownSettings: readonly string[] = [],
-): string {
+): string[] {
   const { engine, system, cluster, kind, failure, outageMs, observeMs, seed } = experiment;
   return [
     ...(failure === undefined ? [] : [failure]),
@@ -31,7 +52,7 @@ export function settingsLine(
       ? []
       : [`${failure && mayEndEarly(experiment) ? 'up to ' : ''}${observeMs} ms each`]),
     `seed ${seed}`,
-  ].join(' · ');
+  ];
 }
 
 /** @param assumptions phrases from `assumptionsInWords`; by default, only those for PreVote and CheckQuorum */
