@@ -75,7 +75,10 @@ export class RunCatalog {
 
   async find({ query, order }: RunSearch): Promise<string[]> {
     const heads = await this.#heads;
-    const matching = query === '' ? heads : (await this.#indexFor(query, heads)).find(query);
+    // The index is begun when the list opens, so that it is ready for the first key. A search reports its failure.
+    const index = this.#indexFor(query, heads);
+    index.catch(() => undefined);
+    const matching = query === '' ? heads : (await index).find(query);
     const found = await this.source.map(matching, async (head) => ({
       head,
       figures: needsFigures(order.by) ? await this.#figuresOf(head) : null,
