@@ -13,7 +13,7 @@ const store = useRunTableStore();
 const tags = computed(() => runs.listing?.tags ?? []);
 
 /** Commas keep each tag a phrase of its own in the query. */
-const phrases = computed(() => store.query.split(',').flatMap((phrase) => phrase.trim() || []));
+const phrases = computed(() => store.query.split(/,(?!\d)/).flatMap((phrase) => phrase.trim() || []));
 const phraseOf = (tag: string): string => tag.replaceAll(',', ';');
 const isChosen = (tag: string): boolean => phrases.value.includes(phraseOf(tag));
 const chosen = computed(() => tags.value.filter(({ tag }) => isChosen(tag)));
