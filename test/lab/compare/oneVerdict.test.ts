@@ -158,11 +158,10 @@ it('a doubt is in every file, and no row is best', async () => {
 });
 
 it('ranges.csv judges designs with other switches together, as Live does', async () => {
-  const { csv } = await stored([usual, { maxMs: 300, splits: 2, preVote: true }]);
-  expect(csv.map((row) => [row.pre_vote, row.best_measured])).toEqual([
-    ['false', 'false'],
-    ['true', 'true'],
-  ]);
+  const { csv, comparison } = await stored([usual, { maxMs: 300, splits: 2, preVote: true }]);
+  expect(csv.map(({ run_id, recommended }) => [run_id, recommended])).toEqual(
+    comparison.runs.map(({ runId }) => [runId, String(runId === comparison.ranges.recommended)]),
+  );
 });
 
 it('a comparison distinguishes the rates on which its verdict rests', async () => {

@@ -89,8 +89,10 @@ it('the Advisor saves a note on the configuration just pasted, without its other
   const advisor = useAdvisorStore();
   advisor.system = 'etcd';
   await settle();
-  advisor.present =
-    'ETCD_ELECTION_TIMEOUT=200\nETCD_HEARTBEAT_INTERVAL=40\nETCD_ROOT_PASSWORD=correct-horse\n';
+  advisor.configure(
+    'etcd',
+    'ETCD_ELECTION_TIMEOUT=200\nETCD_HEARTBEAT_INTERVAL=40\nETCD_ROOT_PASSWORD=correct-horse\n',
+  );
   await open.press('e');
   const page = await savedIn(open);
   requireWellFormed(page);
