@@ -643,7 +643,7 @@ describe('measuring in the window', () => {
     const { pass, button } = await start();
     await pass(1500);
     expect(document.querySelector('.primary')!.textContent).toMatch(/^Compare with/);
-    expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
+    expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('false');
   });
 
   it('runs with its options, shows progress and the rate with its interval, and ends', async () => {

@@ -336,7 +336,14 @@ describe('stored runs', () => {
       const [loser, best] = request.runIds;
       return {
         ...(await compare(request)),
-        ranges: { headline: 'One is best.', why: '', best: [best], losers: [loser], unstable: [loser] },
+        ranges: {
+          headline: 'One is best.',
+          why: '',
+          best: [best],
+          losers: [loser],
+          unstable: [loser],
+          doubted: [],
+        },
       };
     });
     for (const box of document.querySelectorAll<HTMLInputElement>('tbody input')) await click(box);
