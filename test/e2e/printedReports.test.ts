@@ -17,8 +17,8 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-async function stored(command) {
-  const { runFolder, folder: sweepFolder } = JSON.parse((await raftLab(`${command} ${CLUSTER}`)).out);
+async function stored(command, cluster = CLUSTER) {
+  const { runFolder, folder: sweepFolder } = JSON.parse((await raftLab(`${command} ${cluster}`)).out);
   return runFolder ?? sweepFolder;
 }
 
@@ -61,7 +61,7 @@ it.each([
   ['two settings', '--vary timeout-width=150,300 --vary nodes=3,5'],
   [
     'settings with long values',
-    '--vary nodes=3,5 --vary places=us-east+london+india,us-east+us-west+london --vary node-timeouts=A=100-140,A=100-140+B=1200-1400',
+    '--vary persist=1,lognormal:4:0.87 --vary places=us-east+london+india,us-east+us-west+london+india+us-east --vary node-timeouts=A=100-140,A=100-140+B=1200-1400',
   ],
   [
     'four settings, whose table is folded',
@@ -69,7 +69,8 @@ it.each([
   ],
 ])('the report of a sweep over %s has whole tables, on screen and on paper', async (_, axes) => {
   const path = `${folder}/tables.html`;
-  await raftLab(`report ${await stored(`sweep ${axes}`)} --out ${path}`);
+  const sweep = await stored(`sweep ${axes}`, `--engine simulation --trials 10 --json --out ${folder}`);
+  await raftLab(`report ${sweep} --out ${path}`);
   const page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
   await page.setContent(await readFile(path, 'utf8'));
   const hidden = () =>
