@@ -330,7 +330,10 @@ it('a picture draws a marker in each corner of its plot whole', () => {
   const points = [0, 1].flatMap((x) => [0, 1].map((y) => ({ x, y })));
   const layers = [{ kind: 'dots', points, shape: 'dot', colour: 'ink', size: 8 }] as const;
   const svg = svgOf({ description: '', height: 200, x: axis, y: axis, layers });
-  const [left, top, width, height] = /<svg x=[^>]*viewBox="([^"]*)"/.exec(svg)![1]!.split(' ').map(Number);
+  const [left = NaN, top = NaN, width = NaN, height = NaN] = /<svg x=[^>]*viewBox="([^"]*)"/
+    .exec(svg)![1]!
+    .split(' ')
+    .map(Number);
   const margins = [...svg.matchAll(/<circle cx="([^"]*)" cy="([^"]*)"/g)].map(([, x, y]) =>
     Math.min(Number(x) - left, left + width - Number(x), Number(y) - top, top + height - Number(y)),
   );
