@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { loadTrials } from '../src/lab/runs/library';
+import { hasSplitVote } from '../src/shared/results/trialColumns';
 import { SETTINGS } from './fastAgainstKill';
 import { atMost, quantile, told, type Figure } from './figure';
 import { ROOT } from './lab';
@@ -31,7 +32,7 @@ export async function fastBias(): Promise<Figure[]> {
         const { runFolder } = await measure(`${flags} --fast --trials ${COLD.trials}`);
         trials.push(...(await loadTrials(runs, basename(runFolder))));
       }
-      const rate = trials.filter(({ splitTerms }) => splitTerms > 0).length / trials.length;
+      const rate = trials.filter(hasSplitVote).length / trials.length;
       const clean = trials.filter((trial) => trial.clean).length / trials.length;
       const p50 = quantile(
         trials.map(({ downtimeMs }) => downtimeMs ?? Infinity),

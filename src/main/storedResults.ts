@@ -10,6 +10,7 @@ import { deleteSweep, restoreSweep, sweepInfo } from '../lab/sweep/library';
 import { requireSweep, sweepFolderOf } from '../lab/sweep/sweepFiles';
 import type { FileOffers } from '../service/windows/fileOffers';
 import type { LabApi } from '../shared/contract/contract';
+import { knownStart } from '../shared/results/runs/run';
 import type { StorageCall } from '../shared/contract/storageCalls';
 import type { Deletion } from '../shared/results/trash';
 
@@ -47,7 +48,10 @@ export function storedResults(
       return { runs: runs.results, sweeps: sweeps.results, bytes: runs.bytes + sweeps.bytes, others };
     },
     async listTrash() {
-      const runs = await deletedIn(runsFolder, 'run', (folder, id) => openRun(folder, id).then(headOf));
+      const runs = await deletedIn(runsFolder, 'run', async (folder, id) => {
+        const head = await headOf(await openRun(folder, id));
+        return { ...head, startedAt: knownStart(head) };
+      });
       const sweeps = await deletedIn(sweepsFolder, 'sweep', sweepInfo);
       return [...runs, ...sweeps].sort((a, b) => b.deletedAt.localeCompare(a.deletedAt));
     },

@@ -159,23 +159,26 @@ describe('export', () => {
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Export', exact: true }).click();
     const file = await download;
-    expect(file.suggestedFilename()).toMatch(/trials\.csv$/);
+    expect(file.suggestedFilename()).toMatch(/compact\.csv$/);
     const text = await readFile(await file.path(), 'utf8');
     const rows = parse<Record<string, string>>(text, { columns: true });
     expect(rows).toHaveLength(10);
     for (const row of rows) {
       expect(row).toMatchObject({
         nodes: '5',
-        alive: '4',
         crash_mode: 'drop',
         election_timeout_max_ms: '190',
       });
       expect(Number(row['downtime_ms'])).toBeGreaterThan(0);
-      expect(row['new_leader']).not.toBe(row['old_leader']);
     }
     const run = rows[0]!['run_id']!;
     const onDisk = await readFile(join(lab.runsFolder, run, 'trials.csv'), 'utf8');
-    expect(onDisk).toBe(text);
+    const stored = parse<Record<string, string>>(onDisk, { columns: true });
+    expect(stored).toMatchObject(rows.map(({ other_settings: _others, ...row }) => row));
+    for (const row of stored) {
+      expect(row['alive']).toBe('4');
+      expect(row['new_leader']).not.toBe(row['old_leader']);
+    }
   });
 });
 

@@ -816,7 +816,7 @@ export class FakeLab implements LabApi {
   exportRun({ runId, kind }: ExportRequest): Promise<FileOffer> {
     this.calls.push({ name: 'exportRun', argument: { runId, kind } });
     const run = this.runs.find((candidate) => candidate.runId === runId);
-    const isCsv = kind === 'trials' || kind === 'terms';
+    const isCsv = kind === 'trials' || kind === 'compact' || kind === 'terms';
     return this.exports.offer(`${kind}.${isCsv ? 'csv' : 'json'}`, isCsv ? (run?.summary.trials ?? 0) : null);
   }
 

@@ -688,8 +688,8 @@ describe('measuring in the window', () => {
     await pass(4000);
     await press('e');
     expect(lastCall('exportRun')).toEqual({ runId: lab.runs[0]!.runId, kind: 'compact' });
-    expect(saved).toEqual(['/files/trials.csv', 'trials.csv']);
-    expect(text()).toContain('trials.csv saved to your downloads — 3 rows');
+    expect(saved).toEqual(['/files/compact.csv', 'compact.csv']);
+    expect(text()).toContain('compact.csv saved to your downloads — 3 rows');
   });
 
   it('keeps the other range in the histogram, and lists both under Runs', async () => {

@@ -9,16 +9,17 @@ import { serverIds } from '../../shared/basics/ids';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { Votes } from '../../shared/results/trialColumns';
+import type { StoredTrial, TrialRecord } from '../../shared/results/trialRecord';
 import { whyNotCompared } from '../../shared/predict/unpredicted';
 import type { RunningCluster } from './machineModel';
 import { loadWholeRun, runInfo } from '../runs/library';
 import { agreementOf } from '../statistics/agreement';
 
-export type ComparedTrial = Pick<TrialRecord, 'nodes' | 'alive' | 'downtimeMs' | 'splitTerms' | 'clean'>;
+export type ComparedTrial = Pick<StoredTrial, 'nodes' | 'alive' | 'downtimeMs' | 'clean'> & Votes;
 
 /** Returns only the trial fields that a comparison needs, to save memory in long runs. */
-export function comparedPart({ nodes, alive, downtimeMs, splitTerms, clean }: ComparedTrial): ComparedTrial {
+export function comparedPart({ nodes, alive, downtimeMs, splitTerms, clean }: TrialRecord): ComparedTrial {
   return { nodes, alive, downtimeMs, splitTerms, clean };
 }
 
@@ -116,6 +117,7 @@ function isComparable(experiment: Experiment): boolean {
 /** Describes a run's cluster with as many nodes down as in its first trial. The other trials are assumed to match. */
 export function describeRun(experiment: Experiment, [first]: readonly ComparedTrial[]): ClusterDescription {
   const cluster = describeExperiment(experiment);
+  if (first?.alive === null) return cluster;
   const absent = first === undefined ? 0 : first.nodes - 1 - first.alive;
   if (absent === cluster.down.length) return cluster;
   // Imported trials record only how many nodes were absent, not which.

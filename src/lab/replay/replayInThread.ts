@@ -1,5 +1,5 @@
 import type { TrialTrace } from '../../shared/results/trace';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial } from '../../shared/results/trialRecord';
 import type { Simulation } from '../simulation/simulateTrials';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 import { replayStored } from './replayStored';
@@ -14,7 +14,7 @@ const thread = entry === null ? null : new WorkerThread<ReplayCalls>(entry);
 /** Runs `replayStored` in a worker thread in a build, and in the current thread when run from source. */
 export async function replayInThread(
   simulation: Simulation,
-  written: TrialRecord,
+  written: StoredTrial,
 ): Promise<TrialTrace | null> {
   return thread === null
     ? replayStored(simulation, written)

@@ -2,14 +2,14 @@ import { LabError } from '../../shared/basics/errors';
 import { drawnLeaders } from '../../shared/migrations/trials';
 import type { TrialTrace } from '../../shared/results/trace';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial, TrialRecord } from '../../shared/results/trialRecord';
 import { asWritten } from '../runs/trialsCsv';
 import { electsLeaders } from '../simulation/chains';
 import type { Simulation } from '../simulation/simulateTrials';
 import { replayTrial } from './replayTrial';
 
 /** Replays a stored trial of a simulated run. Returns null if this version cannot reproduce its row. */
-export function replayStored(simulation: Simulation, written: TrialRecord): TrialTrace | null {
+export function replayStored(simulation: Simulation, written: StoredTrial): TrialTrace | null {
   const { experiment } = simulation;
   try {
     for (const leader of [undefined, ...(electsLeaders(experiment) ? drawnLeaders(experiment) : [])]) {
@@ -26,7 +26,7 @@ export function replayStored(simulation: Simulation, written: TrialRecord): Tria
 const COMPARED_FIELDS = trialRecordSchema.omit({ runId: true }).keyof().options;
 
 /** Whether a replayed trial matches its stored row. Empty fields are ignored. */
-function isAsWritten(replayed: TrialRecord, written: TrialRecord): boolean {
+function isAsWritten(replayed: TrialRecord, written: StoredTrial): boolean {
   const again = asWritten(replayed);
   return COMPARED_FIELDS.every((field) => written[field] === null || written[field] === again[field]);
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import type { TrialTrace } from '../../shared/results/trace';
+import { hasSplitVote } from '../../shared/results/trialColumns';
 import type { TraceRequest, TrialsOf } from '../../shared/contract/calls';
 import { readAbout } from '../runs/about';
 import { RUN_FILES } from '../runs/folder';
@@ -62,8 +63,8 @@ export async function splitVoteTrials(folders: TraceFolders, of: TrialsOf): Prom
   if (traced?.size === 0) return [];
   const found: number[] = [];
   for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
-    for (const { trial, splitTerms } of trials)
-      if (splitTerms > 0 && (traced?.has(trial) ?? true)) found.push(trial);
+    for (const stored of trials)
+      if (hasSplitVote(stored) && (traced?.has(stored.trial) ?? true)) found.push(stored.trial);
     if (found.length >= MAX_SPLIT_VOTES) break;
   }
   return found.slice(0, MAX_SPLIT_VOTES);

@@ -1,7 +1,7 @@
 import { machineFacts } from '../../shared/delays/machineDelays';
-import { megabytes } from '../../shared/basics/format';
+import { megabytes, UNKNOWN } from '../../shared/basics/format';
 import { code, facts, section, text, type Block } from '../../shared/blocks/blocks';
-import { hasUnknownSettings } from '../../shared/results/runs/run';
+import { hasUnknownSettings, startOfImport } from '../../shared/results/runs/run';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
 import { measureWords, pathArgument, shellLine } from './measureCommand';
@@ -11,6 +11,7 @@ export function repeatSection(report: RunReport): Block | null {
   const { file, imported } = report;
   const { experiment } = file;
   const fileName = `${file.runId}-experiment.json`;
+  const start = imported && startOfImport(imported);
   const words = measureWords(experiment);
   const command = [shellLine(['raft-lab', 'run', pathArgument(fileName)])];
   if (words !== null) command.push('', '# or, without the file:', shellLine(words));
@@ -26,6 +27,7 @@ export function repeatSection(report: RunReport): Block | null {
           facts([
             ['Run', imported.runId],
             ['File', imported.fileName],
+            ['Started', start === null ? UNKNOWN : utc(start)],
             ['Imported', utc(file.startedAt)],
           ]),
         ),

@@ -1,6 +1,6 @@
 import { count, plural, threeDigits } from '../../shared/basics/format';
 import { blocksOf, figure, section, table, text, type Block, type Cell } from '../../shared/blocks/blocks';
-import { decimal, rateCell } from '../../shared/blocks/cells';
+import { decimal, NOT_KNOWN, rateCell } from '../../shared/blocks/cells';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
 import { downtimeFigure } from '../../shared/figures/downtimeFigure';
@@ -79,7 +79,8 @@ export function termsSection({ summary, termsUsed, moreTerms }: RunReport): Bloc
       ['Class', 'Terms', 'Why it failed'],
       FAILED_TERM_CLASSES.map((why) => {
         const { name, meaning } = FAILED_TERM_IN_WORDS[why];
-        return [name, count(summary.failedTerms[why]), { text: meaning, tone: 'soft' }];
+        const terms = summary.failedTerms[why];
+        return [name, terms === null ? NOT_KNOWN : count(terms), { text: meaning, tone: 'soft' }];
       }),
       'Failed terms: those that had a candidate but elected no leader',
     ),

@@ -4,6 +4,7 @@ import { propertyTable } from '../../shared/blocks/safetyBlocks';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
 import { resultsOf } from '../../shared/safety/safetyReport';
 import { assumptionsInWords } from '../../shared/settings/assumptions';
+import { knownStart } from '../../shared/results/runs/run';
 import { givenNameOf } from '../../shared/results/runs/title';
 import { sharedBesidesAssumptions } from '../../shared/results/naming';
 import { GLOSSARY } from '../../shared/report/glossary';
@@ -25,6 +26,7 @@ export function runReportPage(report: RunReport): string {
     ...sharedBesidesAssumptions([file], ['kind']).filter((phrase) => !inTitle.includes(phrase)),
     ...assumptionsInWords(experiment, file.unknownSettings, summary),
   ];
+  const start = knownStart({ startedAt: file.startedAt, imported });
   const { caveats = {} } = report;
   const { opening, rest } = reportedRunBlocks({
     experiment,
@@ -36,7 +38,7 @@ export function runReportPage(report: RunReport): string {
   return reportPage({
     kicker: [
       isSimulated ? 'simulation' : 'measurement',
-      `${imported === null ? '' : 'imported '}${dayInWords(file.startedAt)}`,
+      start === null ? `imported ${dayInWords(file.startedAt)}` : dayInWords(start),
     ],
     title: name,
     about: [

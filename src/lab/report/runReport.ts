@@ -5,7 +5,8 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { hasUnknownSettings, type RunInfo } from '../../shared/results/runs/run';
 import type { DowntimeQuantiles, RunSummary } from '../../shared/results/runStatistics';
 import type { Proportion, QuantileInterval } from '../../shared/basics/estimates';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import { hasSplitVote } from '../../shared/results/trialColumns';
+import type { StoredTrial } from '../../shared/results/trialRecord';
 import { ecdf, histogram } from '../../shared/basics/histogram';
 import { TAIL } from '../../shared/figures/distribution';
 import type { DowntimeSpread } from '../../shared/results/spread';
@@ -101,7 +102,7 @@ async function theoryOf(
 export function runReportOf(
   file: ExperimentFile,
   run: Pick<RunReport, 'name' | 'tags' | 'note' | 'imported' | 'damage'> & {
-    readonly trials: readonly TrialRecord[];
+    readonly trials: readonly StoredTrial[];
     readonly summary: RunSummary | null;
   },
   { theory, agreement }: Pick<RunReport, 'theory' | 'agreement'>,
@@ -157,7 +158,7 @@ function intervalsOf(sortedMs: readonly number[], capped: number, seed: number) 
 }
 
 /** Returns the cumulative split vote rate at evenly spaced trials, including the last. */
-function ratesOf(trials: readonly TrialRecord[]): Proportion[] {
+function ratesOf(trials: readonly StoredTrial[]): Proportion[] {
   const rates: Proportion[] = [];
   for (const last of thinned(trials.length, MOST_RATES)) {
     const earlier = rates.at(-1);
@@ -166,7 +167,7 @@ function ratesOf(trials: readonly TrialRecord[]): Proportion[] {
   return rates;
 }
 
-function termsUsedOf(trials: readonly TrialRecord[]): Pick<RunReport, 'termsUsed' | 'moreTerms'> {
+function termsUsedOf(trials: readonly StoredTrial[]): Pick<RunReport, 'termsUsed' | 'moreTerms'> {
   const counts = new Map<number, number>();
   for (const { termsUsed } of trials) {
     if (termsUsed !== null) counts.set(termsUsed, (counts.get(termsUsed) ?? 0) + 1);
@@ -183,10 +184,10 @@ function termsUsedOf(trials: readonly TrialRecord[]): Pick<RunReport, 'termsUsed
   return { termsUsed, moreTerms: more.reduce((sum, terms) => sum + (counts.get(terms) ?? 0), 0) };
 }
 
-function shownTrial(trial: TrialRecord | undefined, i: number): ShownTrial[] {
+function shownTrial(trial: StoredTrial | undefined, i: number): ShownTrial[] {
   if (trial === undefined) return [];
-  const { downtimeMs, splitTerms, clean } = trial;
-  return [{ place: i + 1, downtimeMs, split: splitTerms > 0, clean }];
+  const { downtimeMs, clean } = trial;
+  return [{ place: i + 1, downtimeMs, split: hasSplitVote(trial), clean }];
 }
 
 /** Returns up to `length` evenly spaced indexes from 0 … n − 1, including the last. */

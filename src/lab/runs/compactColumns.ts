@@ -4,7 +4,7 @@ import { SPLIT_VOTE_COLUMN, type TrialField } from '../../shared/results/trialCo
 import { columnsBesides } from '../../shared/settings/columns';
 import type { SettingId } from '../../shared/settings/setting';
 import { JUDGED_IDS, SETTINGS } from '../../shared/settings/settings';
-import { SWEEP_COLUMN } from './settingColumns';
+import { OTHER_SETTINGS_COLUMN, SWEEP_COLUMN } from './settingColumns';
 
 /** This file defines the columns of the compact CSV: the part of trials.csv that a plot usually needs. */
 
@@ -51,4 +51,20 @@ const SHOWN: readonly SettingId[] = [
 const SHOWN_NAMES = ['system', 'faults', ...SHOWN.map((id) => SETTINGS[id].column?.name)];
 export const COMPACT_SETTINGS = columnsBesides(LEADING).filter(({ name }) => SHOWN_NAMES.includes(name));
 
-export const COMPACT_COLUMNS = [...LEADING, ...COMPACT_SETTINGS.map(({ name }) => name)];
+export const COMPACT_LATER_VALUES = ['clientDowntimeMs', 'seed'] as const satisfies readonly TrialField[];
+
+const LATER = [...COMPACT_LATER_VALUES.map(columnOf), OTHER_SETTINGS_COLUMN];
+
+export const COMPACT_COLUMNS = [...LEADING, ...COMPACT_SETTINGS.map(({ name }) => name), ...LATER];
+
+/** Returns the columns that a compact CSV lacks for an import. Without one, a stated setting would seem unstated. */
+export function missingCompactColumns(header: readonly string[]): string[] {
+  // The files of 0.10.0 end before `failure`.
+  const optional = [
+    VERSION_COLUMN,
+    SWEEP_COLUMN,
+    ...LATER,
+    ...(header.includes(OTHER_SETTINGS_COLUMN) ? [] : ['failure']),
+  ];
+  return COMPACT_COLUMNS.filter((name) => !header.includes(name) && !optional.includes(name));
+}

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { plural } from '../../shared/basics/format';
 import { canonical } from '../../shared/basics/same';
 import { originalSweepId } from '../../shared/migrations/runFile';
+import { hasUnknownSettings } from '../../shared/results/runs/run';
 import { readAbout } from './about';
 import { fewAtOnce } from './fewAtOnce';
 import { RUN_FILES } from './folder';
@@ -9,6 +10,7 @@ import type { OpenRun } from './openRun';
 import { readTrialRows } from './readTrials';
 import { repeatsAmong } from './repeatedTrials';
 import { SWEEP_COLUMN } from './settingColumns';
+import type { TrialRow } from './trialsCsv';
 
 /** A run among several, with the numbers of its trials that count for another of them. */
 export interface CountedRun extends OpenRun {
@@ -32,14 +34,25 @@ export interface DistinctRuns {
 export async function distinctRuns(all: readonly OpenRun[]): Promise<DistinctRuns> {
   if (all.length < 2)
     return { runs: all.map((run) => ({ ...run, repeated: new Set() })), repeats: [], clashes: [] };
-  const sources = await fewAtOnce(all, async (run) => {
+  const read = await fewAtOnce(all, async (run) => {
     const path = join(run.folder, RUN_FILES.trials);
     const ids = await idsInRows(run, path, all);
     const { imported } = await readAbout(run.folder);
     const measuredAs = imported === null ? ids : [imported.runId, imported.sweepId];
     const settings = { ...run.file.experiment, name: null, trials: null, concurrency: null };
-    return { run, path, id: canonical(ids), origin: canonical([measuredAs, settings]) };
+    const isCompact = imported !== null && (await firstRowOf(path))?.trial.splitTerms === null;
+    return { run, path, id: canonical(ids), measuredAs: canonical(measuredAs), settings, isCompact };
   });
+  // An import may lack settings of its source, so only its ids and its trials can show that it is a copy.
+  const inexact = new Set(
+    read.flatMap(({ run, measuredAs, isCompact }) =>
+      isCompact || hasUnknownSettings(run.file) ? measuredAs : [],
+    ),
+  );
+  const sources = read.map(({ measuredAs, settings, ...source }) => ({
+    ...source,
+    origin: inexact.has(measuredAs) ? measuredAs : canonical([measuredAs, settings]),
+  }));
   const found = await repeatsAmong(sources);
   const kept = sources.filter((source) => found.get(source)?.isCopy !== true);
   const nameOf = ({ runId, folder }: OpenRun): string =>
@@ -63,16 +76,19 @@ export async function distinctRuns(all: readonly OpenRun[]): Promise<DistinctRun
   };
 }
 
+async function firstRowOf(path: string): Promise<TrialRow | null> {
+  for await (const [row] of readTrialRows(path)) if (row !== undefined) return row;
+  return null;
+}
+
 /** Returns the `run_id` and `sweep_id` of a run's rows, which a copy keeps whatever its folder is called. */
 async function idsInRows(
   { file, settings }: OpenRun,
   path: string,
   all: readonly OpenRun[],
 ): Promise<(string | undefined)[]> {
-  if (settings === 'rebuilt') {
-    for await (const [row] of readTrialRows(path))
-      if (row !== undefined) return [row.trial.runId, row.settings.get(SWEEP_COLUMN) ?? file.sweepId];
-  }
+  const row = settings === 'rebuilt' ? await firstRowOf(path) : null;
+  if (row !== null) return [row.trial.runId, row.settings.get(SWEEP_COLUMN) ?? file.sweepId];
   if (file.sweepId === undefined) return [file.runId, undefined];
   return [
     file.runId,

@@ -97,7 +97,7 @@ function mapMeasuredDelays(json: unknown, change: (delay: unknown) => unknown): 
 }
 
 /** Returns JSON in ASCII, which survives any encoding that a spreadsheet saves in. */
-function asAsciiJson(value: unknown): string {
+export function asAsciiJson(value: unknown): string {
   return JSON.stringify(value).replaceAll(
     /[^ -~]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -13,15 +13,17 @@ import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { storedExperimentSchema } from '../../shared/migrations/experiment';
 import { latencyInFull } from '../../shared/migrations/trials';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial } from '../../shared/results/trialRecord';
 import { columnOf, type CsvValue } from '../../shared/basics/csv';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import { SETTINGS } from '../../shared/settings/settings';
 import { experimentSetup } from '../trial/trialContext';
 import { withAppendedSettings } from './appendedSettings';
+import { COMPACT_COLUMNS } from './compactColumns';
 import { experimentInField, type ExperimentCopy } from './experimentField';
+import { otherSettingsIn, withOtherSettings } from './otherSettings';
 import type { SettingFields } from './rowsOfRun';
-import { APPENDED_COLUMNS, INNER_COLUMNS } from './settingColumns';
+import { APPENDED_COLUMNS, INNER_COLUMNS, OTHER_SETTINGS_COLUMN } from './settingColumns';
 import { asWritten, plainValue, type TrialRow } from './trialsCsv';
 
 /** Tolerance for comparing imported numbers, which spreadsheets round to about ten digits. */
@@ -31,7 +33,8 @@ const DEFAULTS = experimentSchema.parse({});
 export interface TrialsFile {
   readonly first: TrialRow;
   readonly fields: SettingFields;
-  readonly name: string;
+  /** Replaces the name in the file, if it has one. */
+  readonly name?: string;
   /** Lower bound on the number of trials requested, since the file may lack rows. */
   readonly trials: number;
   readonly summary: RunSummary;
@@ -44,7 +47,7 @@ export interface RecoveredExperiment extends ExperimentCopy {
 
 /**
  * Recovers the experiment of a trials CSV from its `experiment` column. Uses the other columns if that field is
- * missing.
+ * missing, as it is in a compact CSV.
  *
  * @throws LabError `bad-file` if the experiment is invalid or the columns contradict each other
  */
@@ -69,20 +72,11 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
   const contradiction = contradictionOf(copy, file);
   if (contradiction !== null) throw refuse(contradiction);
   const requested = Math.min(MAX_TRIALS, Math.max(trials, copy.experiment.trials));
-  return { ...copy, experiment: { ...copy.experiment, name, trials: requested }, unknownSettings: [] };
-}
-
-/** Returns the experiment in the `experiment` field of a trials CSV, or null if that is missing or invalid. */
-export function storedExperiment(fields: SettingFields): Experiment | null {
-  try {
-    const copy = experimentInField(
-      parseLimitedJson(fields.get('experiment')?.text ?? '', 'column experiment'),
-    );
-    return 'problem' in copy ? null : copy.experiment;
-  } catch {
-    // `experimentOfTrials` reports the cause, with its line.
-    return null;
-  }
+  return {
+    ...copy,
+    experiment: { ...copy.experiment, name: name ?? copy.experiment.name, trials: requested },
+    unknownSettings: [],
+  };
 }
 
 /** Describes the first column whose value differs from the experiment, or returns null if all match. */
@@ -153,7 +147,7 @@ function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile):
     ...(crashMode === 'drop' ? { fast: true } : { crash: crashMode }),
     // A trial of a failure can end before its observation time.
     observeMs: failure === undefined ? observeMsOf(first) : valueIn(fields, 'observe_ms'),
-    seed,
+    seed: seed ?? undefined,
     trials,
   };
   for (const column of INNER_COLUMNS) {
@@ -163,22 +157,37 @@ function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile):
     if (clusterKey === undefined) given[column.path] = value;
     else cluster[clusterKey] = value;
   }
-  const checked = (schema: z.ZodType<Experiment>, wanted: unknown): Experiment => {
-    const parsed = schema.safeParse(wanted);
+  const others = otherSettingsIn(fields);
+  const checked = (schema: z.ZodType<Experiment>, wanted: Record<string, unknown>): Experiment => {
+    const parsed = schema.safeParse(withOtherSettings(wanted, others));
     if (parsed.success) return parsed.data;
-    throw new LabError('bad-file', `Line ${row.line}: ${issuesInWords(parsed.error)}.`);
+    throw new LabError(
+      'bad-file',
+      `Line ${fields.get(OTHER_SETTINGS_COLUMN)?.line ?? row.line}: ${issuesInWords(parsed.error)}.`,
+    );
   };
   const appended = withAppendedSettings(checked(experimentSchema, given), fields);
   const experiment = checked(storedExperimentSchema, appended.experiment);
-  const missing = INNER_COLUMNS.filter(({ name, of }) => !fields.has(name) && of(experiment) !== null);
+  const missing = INNER_COLUMNS.filter(
+    ({ name, of }) =>
+      !fields.has(name) && of(experiment) !== null && (others === null || COMPACT_COLUMNS.includes(name)),
+  );
+  const unknown = new Set([
+    ...unknownLinks,
+    ...missing.map(({ path }) => path),
+    ...appended.unknownSettings,
+    ...(seed === null ? ['seed'] : []),
+    ...(given['observeMs'] === null && experiment.observeMs !== null ? [SETTINGS.observe.path] : []),
+    ...(others?.unknown ?? []),
+  ]);
   return {
-    experiment,
-    unknownSettings: [...unknownLinks, ...missing.map(({ path }) => path), ...appended.unknownSettings],
+    experiment: { ...experiment, trials: Math.max(trials, experiment.trials) },
+    unknownSettings: [...unknown].filter((path) => others?.values.has(path) !== true),
   };
 }
 
 /** Returns a trial's observation period, or null if its kind ends at recovery or the row lacks the value. */
-function observeMsOf({ kind, observedMs }: TrialRecord): number | null {
+function observeMsOf({ kind, observedMs }: StoredTrial): number | null {
   return KIND_TRAITS[kind].observes && observedMs !== null ? Math.round(observedMs) : null;
 }
 
@@ -186,7 +195,7 @@ function observeMsOf({ kind, observedMs }: TrialRecord): number | null {
  * Estimates the client load in commands per second, or 0 without clients. Rows do not record how many commands were
  * sent, so the estimate is the acknowledged rate, and at least 1.
  */
-function clientLoadOf({ kind }: TrialRecord, { clients }: RunSummary): number {
+function clientLoadOf({ kind }: StoredTrial, { clients }: RunSummary): number {
   if (clients === undefined && kind !== 'workload') return 0;
   const acknowledged = Math.round(clients?.commandsPerSecond ?? 0);
   return Math.min(MAX_CLIENT_LOAD, Math.max(1, acknowledged));

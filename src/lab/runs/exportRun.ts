@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { withSafeDecimals } from '../../shared/basics/csv';
 import type { ExportRequest, PoolExportKind } from '../../shared/results/export';
 import { runsInName } from '../../shared/results/exportName';
+import { knownStart } from '../../shared/results/runs/run';
 import { SETTING_COLUMNS, settingFields, type Tested } from '../../shared/settings/columns';
 import { readAbout } from './about';
 import { COMPACT_HEADER, compactRows } from './compactCsv';
@@ -54,7 +55,8 @@ export async function exportRun(
       return textFile(`${name}-experiment.json`, MIME_TYPES.json, formatJson(file.experiment));
     case 'json': {
       const path = join(folder, RUN_FILES.trials);
-      const whole = summary().then((known) => ({ rows: null, open: () => runAsJson(file, known, path) }));
+      const head = { ...file, startedAt: knownStart({ ...file, ...(await readAbout(folder)) }) };
+      const whole = summary().then((known) => ({ rows: null, open: () => runAsJson(head, known, path) }));
       return outgoingFile(`${name}.json`, MIME_TYPES.json, whole);
     }
     case 'report':
@@ -75,7 +77,9 @@ export async function exportTogether(runs: readonly OpenRun[], kind: PoolExportK
     return { ...textFile(`${name}-summary.json`, MIME_TYPES.json, json), warnings };
   }
   const header = kind === 'compact' ? COMPACT_HEADER : TRIALS_HEADER;
-  const read = kind === 'compact' ? compactRows : fullRows;
+  async function* read(run: CountedRun): Pieces {
+    yield* (kind === 'compact' ? compactRows : fullRows)(run, await withGivenName(run));
+  }
   const rows = distinct.then((found) =>
     storedRows(
       header,
@@ -92,8 +96,7 @@ function warningsOf({ repeats, clashes }: DistinctRuns): string[] {
 const trialsOf = ({ folder }: OpenRun): string => join(folder, RUN_FILES.trials);
 
 /** Streams the rows that count for a run. If some are left out, the first of the others gets the run's experiment. */
-async function* fullRows(run: CountedRun): Pieces {
-  const settings = await withGivenName(run);
+async function* fullRows(run: CountedRun, settings: RunSettings): Pieces {
   if (run.repeated.size === 0) {
     yield* upgradedRows(trialsOf(run), settings);
     return;

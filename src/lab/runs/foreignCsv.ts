@@ -49,9 +49,9 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
       .join('\n');
 }
 
-/** R's `write.table` escapes the quotes in the experiment's JSON with backslashes. */
+/** R's `write.table` escapes the quotes in JSON with backslashes. */
 function withDoubledQuotes(line: string): string {
-  return line.includes('"{\\"') ? line.replaceAll('\\"', '""') : line;
+  return /["=][[{]*\\"(?!")/.test(line) ? line.replaceAll('\\"', '""') : line;
 }
 
 function asOurs(cell: string): string {

@@ -4,10 +4,11 @@ import { readPieces } from '../basics/inputFile';
 import { decoderFor } from '../../shared/basics/decodeText';
 import { plainLine } from '../../shared/basics/plainLine';
 import { nameSchema } from '../../shared/results/labels';
-import type { ImportRequest } from '../../shared/results/runs/run';
+import { UNDATED } from '../../shared/results/resultId';
+import { startOfImport, type ImportRequest } from '../../shared/results/runs/run';
 import { writeAbout } from './about';
 import { keepDigest } from './digestFile';
-import { experimentOfTrials, storedExperiment } from './experimentOfTrials';
+import { experimentOfTrials, type RecoveredExperiment } from './experimentOfTrials';
 import { appendTo, nameIn, RUN_FILES } from './folder';
 import { importedRows, type TextPieces } from './importedRows';
 import { formatJson } from './jsonFile';
@@ -37,7 +38,7 @@ interface Import {
   readonly runsFolder: string;
   /** The file's name without its folder and extension. */
   readonly fileName: string;
-  readonly startedAt: Date;
+  readonly importedAt: Date;
   readonly by: RecordedBy;
   readonly signal: AbortSignal | undefined;
 }
@@ -72,19 +73,27 @@ async function importFrom(
   by: RecordedBy,
   signal?: AbortSignal,
 ): Promise<string[]> {
-  const fileName = asName(source.fileName.replace(/^.*[\\/]/, '').replace(/(-trials)?\.csv$/i, ''));
-  const startedAt = new Date();
-  const staging = await beginUnfinished(runsFolder, startedAt, 'rows being imported');
+  const fileName = asName(source.fileName.replace(/^.*[\\/]/, '').replace(/(-trials|-compact)?\.csv$/i, ''));
+  const importedAt = new Date();
+  const staging = await beginUnfinished(runsFolder, importedAt, 'rows being imported');
   const runs: UnfinishedRun[] = [];
   try {
     const all = await stageRuns(staging.folder, importedRows(source.pieces), signal);
     const isSingle = all.length === 1;
     for (const [at, staged] of all.entries()) {
-      const name = nameOf(staged.rows, isSingle ? fileName : null);
+      const { first, fields, requestedTrials: trials } = staged.rows;
+      const found = experimentOfTrials({ first, fields, trials, summary: staged.builder.summary(null) });
+      const name = nameOf(found, staged.rows, isSingle ? fileName : null);
       const number = String(at + 1).padStart(String(all.length).length, '0');
-      const run = await beginUnfinished(runsFolder, startedAt, isSingle ? name : `${number} ${name}`);
+      const inId = isSingle ? name : `${number} ${name}`;
+      // The id carries the start on to the next export.
+      const start = startOfImport(idsOf(staged.rows));
+      const run = await (start === null
+        ? beginUnfinished(runsFolder, importedAt, `${UNDATED} ${inId}`)
+        : beginUnfinished(runsFolder, new Date(start), inId));
       runs.push(run);
-      await storeRun(staged, run, name, { runsFolder, fileName, startedAt, by, signal });
+      const recovered = { ...found, experiment: { ...found.experiment, name } };
+      await storeRun(staged, run, recovered, { runsFolder, fileName, importedAt, by, signal });
     }
     signal?.throwIfAborted();
     for (const run of runs) await run.finish();
@@ -100,16 +109,14 @@ async function importFrom(
 async function storeRun(
   { rows, builder, path }: StagedRun,
   { runId, folder }: UnfinishedRun,
-  name: string,
-  { runsFolder, fileName, startedAt, by, signal }: Import,
+  recovered: RecoveredExperiment,
+  { runsFolder, fileName, importedAt, by, signal }: Import,
 ): Promise<void> {
-  const { first, fields, requestedTrials } = rows;
   const digest = builder.digest(join(runsFolder, runId));
   const { summary } = digest;
-  const recovered = experimentOfTrials({ first, fields, name, trials: requestedTrials, summary });
-  const system = fields.get('system_version')?.text;
+  const system = rows.fields.get('system_version')?.text;
   const file = {
-    ...experimentFileOf(runId, startedAt, recovered.experiment, by.version, system && plainLine(system)),
+    ...experimentFileOf(runId, importedAt, recovered.experiment, by.version, system && plainLine(system)),
     ...recovered,
   };
   await writeWhole(join(folder, RUN_FILES.trials), trialsCsvOf(path, file, signal));
@@ -117,8 +124,14 @@ async function storeRun(
   await appendTo(join(folder, RUN_FILES.experiment), formatJson(file));
   await writeSummary(folder, summary, summary.runFolder);
   await keepDigest(folder, digest);
-  const sweepId = fields.get(SWEEP_COLUMN)?.text;
-  await writeAbout(folder, { imported: { fileName, runId: first.trial.runId, sweepId } });
+  await writeAbout(folder, { imported: { fileName, ...idsOf(rows) } });
+}
+
+function idsOf({ first, fields }: RowsOfRun): {
+  readonly runId: string;
+  readonly sweepId: string | undefined;
+} {
+  return { runId: first.trial.runId, sweepId: fields.get(SWEEP_COLUMN)?.text };
 }
 
 async function* trialsCsvOf(
@@ -150,13 +163,11 @@ async function* textOf(path: string): AsyncGenerator<string> {
  * Returns the name that the user gave a run, or else gave its file. A proposed file name only repeats the settings.
  * @param fileName null if the file has several runs
  */
-function nameOf(rows: RowsOfRun, fileName: string | null): string {
-  const experiment = storedExperiment(rows.fields);
-  if (experiment !== null && experiment.name !== experiment.kind) return asName(experiment.name);
+function nameOf(found: RecoveredExperiment, rows: RowsOfRun, fileName: string | null): string {
+  const { experiment } = found;
+  if (experiment.name !== experiment.kind) return asName(experiment.name);
   if (fileName === null) return originalName(rows);
-  return experiment !== null && fileName === asName(runsInName([{ experiment }]))
-    ? experiment.kind
-    : fileName;
+  return fileName === asName(runsInName([found])) ? experiment.kind : fileName;
 }
 
 /** Names a run after the ids in its rows: `narrow`, or `widths cell-0003`. */

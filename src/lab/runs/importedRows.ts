@@ -1,6 +1,15 @@
+import { columnOf } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
-import { ownCsvOf, TRIALS_CSV, whyNotImported } from '../../shared/results/ownCsv';
-import { wholeLines, withLineFeeds } from './csvLines';
+import {
+  COMPACT_CSV,
+  EXPORT_OF_RUN,
+  ownCsvOf,
+  TRIALS_CSV,
+  whyNotImported,
+} from '../../shared/results/ownCsv';
+import { NOT_IN_COMPACT } from '../../shared/results/trialColumns';
+import { missingCompactColumns } from './compactColumns';
+import { columnNames, quotedRows, wholeLines, withLineFeeds } from './csvLines';
 import { foreignCsv } from './foreignCsv';
 import { missingColumns, TrialReader, type TrialRow } from './trialsCsv';
 import { requirePossibleTimes } from './trialTimes';
@@ -8,7 +17,7 @@ import { requirePossibleTimes } from './trialTimes';
 export type TextPieces = AsyncIterable<string> | Iterable<string>;
 
 /**
- * Streams the rows of a trials CSV in batches, even if a spreadsheet, pandas or R has saved it.
+ * Streams the rows of a full or compact trials CSV in batches, even if a spreadsheet, pandas or R has saved it.
  *
  * @throws LabError `bad-file` if it is another kind of file, or a row is invalid
  */
@@ -41,14 +50,20 @@ function withoutTitle(written: string): string {
   return header <= 0 ? lines : lines.slice(0, header).replaceAll(/[^\r\n]/g, '') + lines.slice(header);
 }
 
-function requireColumns(header: string): void {
-  const missing = missingColumns(header);
+function requireColumns(headerLine: string): void {
+  const header = columnNames(quotedRows(headerLine)[0] ?? []);
+  const kind = ownCsvOf(headerLine);
+  const isCompact = kind === COMPACT_CSV && !NOT_IN_COMPACT.some((field) => header.includes(columnOf(field)));
+  const missing = isCompact ? missingCompactColumns(header) : missingColumns(header);
   if (missing.length === 0) return;
-  const kind = ownCsvOf(header);
-  if (kind !== null && kind !== TRIALS_CSV) throw new LabError('bad-file', whyNotImported(kind));
+  if (kind !== null && kind !== TRIALS_CSV && kind !== COMPACT_CSV)
+    throw new LabError('bad-file', whyNotImported(kind));
   const more = missing.length > 3 ? ` and ${missing.length - 3} more` : '';
+  const advice = isCompact
+    ? `A compact CSV can be imported only with all its settings, so ${EXPORT_OF_RUN}.`
+    : 'Only a Raft Lab trials CSV can be imported.';
   throw new LabError(
     'bad-file',
-    `Line 1: there is no column ${missing.slice(0, 3).join(', ')}${more}. Only a Raft Lab trials CSV can be imported.`,
+    `Line 1: there is no column ${missing.slice(0, 3).join(', ')}${more}. ${advice}`,
   );
 }

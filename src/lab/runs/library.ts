@@ -1,10 +1,16 @@
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
-import type { Relabel, RunData, RunHead, RunInfo } from '../../shared/results/runs/run';
+import {
+  knownStart,
+  type Relabel,
+  type RunData,
+  type RunHead,
+  type RunInfo,
+} from '../../shared/results/runs/run';
 import { titleOfRun } from '../../shared/results/runs/title';
 import { spreadOf } from '../../shared/results/spread';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial } from '../../shared/results/trialRecord';
 import { readAbout, writeAbout } from './about';
 import { stateOfRun } from './damage';
 import { digestOfRun } from './digestFile';
@@ -74,14 +80,14 @@ export async function loadRun(
 }
 
 /** @throws LabError `no-such-run`, or `bad-file` if trials.csv cannot be read */
-export async function loadTrials(runsFolder: string, runId: string): Promise<TrialRecord[]> {
+export async function loadTrials(runsFolder: string, runId: string): Promise<StoredTrial[]> {
   const { folder } = await openRun(runsFolder, runId);
-  const trials: TrialRecord[] = [];
+  const trials: StoredTrial[] = [];
   for await (const some of readTrials(join(folder, RUN_FILES.trials))) trials.push(...some);
   return trials;
 }
 
-export type WholeRun = Omit<RunData, 'trials'> & { readonly trials: readonly TrialRecord[] };
+export type WholeRun = Omit<RunData, 'trials'> & { readonly trials: readonly StoredTrial[] };
 
 /** @throws LabError `no-such-run`, or `bad-file` if the run's trials or settings are lost */
 export async function loadWholeRun(runsFolder: string, runId: string): Promise<WholeRun> {
@@ -111,7 +117,7 @@ export async function headOf(
   return {
     runId,
     name,
-    startedAt,
+    startedAt: knownStart({ startedAt, imported }) ?? startedAt,
     experiment,
     unknownSettings,
     ...(thinned && { thinned }),

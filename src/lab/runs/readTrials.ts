@@ -3,10 +3,10 @@ import { basename, join } from 'node:path';
 import { storedSize } from '../basics/inputFile';
 import { LabError } from '../../shared/basics/errors';
 import { foreignCsv } from './foreignCsv';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial } from '../../shared/results/trialRecord';
 import { wholeLines } from './csvLines';
 import { isSystemError, RUN_FILES } from './folder';
-import { parseTrials, TrialReader, type TrialRow } from './trialsCsv';
+import { TrialReader, type TrialRow } from './trialsCsv';
 
 /** Read buffer size: a few hundred rows, so that parsing blocks the event loop for only a few milliseconds. */
 const READ_BYTES = 1 << 16;
@@ -20,7 +20,7 @@ const READ_BYTES = 1 << 16;
 export async function* readTrials(
   path: string,
   onRead: (bytes: number) => void = () => undefined,
-): AsyncGenerator<TrialRecord[]> {
+): AsyncGenerator<StoredTrial[]> {
   const reader = new TrialReader();
   for await (const lines of readLines(path, onRead)) yield reader.read(lines);
 }
@@ -37,13 +37,13 @@ export async function* readTrialRows(path: string): AsyncGenerator<TrialRow[]> {
  *
  * @throws LabError `bad-file` if the row cannot be read
  */
-export async function findTrial(folder: string, trial: number): Promise<TrialRecord | null> {
+export async function findTrial(folder: string, trial: number): Promise<StoredTrial | null> {
   const row = new RegExp(`^[^,\n]*,${trial},.*\r?\n`, 'm');
   let header: string | null = null;
   for await (const lines of readLines(join(folder, RUN_FILES.trials))) {
     header ??= lines.slice(0, lines.indexOf('\n') + 1);
     const found = row.exec(lines)?.[0];
-    if (found !== undefined) return parseTrials(header + found)[0] ?? null;
+    if (found !== undefined) return new TrialReader().read(header + found)[0] ?? null;
   }
   return null;
 }

@@ -2,7 +2,7 @@ import { columnOf, VERSION_COLUMN } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import { partName, withJoinedExperiment } from '../../shared/migrations/experimentParts';
-import { DEFAULT_CONDITIONS_LABEL } from './settingColumns';
+import { DEFAULT_CONDITIONS_LABEL, OTHER_SETTINGS_COLUMN } from './settingColumns';
 import { plainValue, type TrialRow } from './trialsCsv';
 
 /** Non-empty values of a run's setting columns by column name, each with the line where it first appears. */
@@ -35,7 +35,9 @@ export class RowsOfRun {
   /** Whether a row is the first of another run with the same id, such as a copy that was resumed on its own. */
   isFollowedBy({ trial, settings }: TrialRow): boolean {
     const field = settings.get('experiment');
-    return field !== undefined && partName(field) === 'experiment' && this.#seen.has(trial.trial);
+    const isFirst =
+      settings.has(OTHER_SETTINGS_COLUMN) || (field !== undefined && partName(field) === 'experiment');
+    return isFirst && this.#seen.has(trial.trial);
   }
 
   /** @throws LabError `bad-file` if the trial is a duplicate or has other settings */

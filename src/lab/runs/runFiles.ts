@@ -30,7 +30,7 @@ export const experimentFileSchema = z.object({
   format: z.literal(1),
   runId: z.string(),
   name: z.string().transform(plainLine),
-  /** The run's start time in UTC, ISO 8601. */
+  /** When the run was started or imported, in UTC, ISO 8601. */
   startedAt: z.iso.datetime(),
   seed: z.int(),
   experiment: storedExperimentSchema,

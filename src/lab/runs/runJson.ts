@@ -10,7 +10,7 @@ import type { ExperimentFile } from './runFiles';
  * @throws LabError `bad-file` if trials.csv cannot be read
  */
 export async function* runAsJson(
-  file: ExperimentFile,
+  file: Omit<ExperimentFile, 'startedAt'> & { readonly startedAt: string | null },
   summary: RunSummary,
   trialsPath: string,
 ): AsyncGenerator<string> {

@@ -8,7 +8,7 @@ import {
   settingFields,
   type SettingColumn,
 } from '../../shared/settings/columns';
-import { nonDefaults } from '../../shared/settings/describe';
+import { isAtAny, nonDefaults } from '../../shared/settings/describe';
 import { experimentField } from './experimentField';
 import type { ExperimentFile } from './runFiles';
 
@@ -16,6 +16,8 @@ import type { ExperimentFile } from './runFiles';
 
 /** Value of the `conditions` column when the conditions and the environment are the defaults. */
 export const DEFAULT_CONDITIONS_LABEL = 'default';
+/** Stands for an unknown value in `conditions` and `other_settings`, where an empty one would mean something else. */
+export const UNKNOWN_LABEL = 'unknown';
 /** Maximum length of the `conditions` label, which is repeated in every CSV row. */
 const MAX_LABEL_LENGTH = 60;
 
@@ -91,7 +93,11 @@ export function firstNameOf({ experiment: { name, kind }, sweepId }: RunSettings
 /** Returns a run's setting columns for trials.csv. Unknown settings become empty fields. */
 export function rowSettings(run: RunSettings, version = measuringVersion(run)): RowSettings {
   const { versions, unknownSettings = [], sweepId = null, givenName = firstNameOf(run) } = run;
-  const inner = [...settingFields(REPEATED_COLUMNS, run), versions.system ?? null];
+  const isPartlyKnown = unknownSettings.some(
+    (path) => path.includes('.') && isAtAny(path, SUMMARISED_SETTINGS),
+  );
+  const repeated = settingFields(REPEATED_COLUMNS, run);
+  const inner = [...(isPartlyKnown ? repeated.with(-1, UNKNOWN_LABEL) : repeated), versions.system ?? null];
   return {
     first: [...inner, unknownSettings.length === 0 ? experimentField(run, givenName) : null],
     later: [...inner, null],

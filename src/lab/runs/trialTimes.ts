@@ -31,7 +31,8 @@ export function requirePossibleTimes(row: TrialRow): void {
 
 function pastCap({ trial: { outcome, downtimeMs, maxTimerLateMs }, settings }: TrialRow): string | null {
   const cap = settings.get('trial_cap_ms');
-  if (cap === undefined || outcome !== 'recovered' || downtimeMs === null) return null;
+  if (cap === undefined || maxTimerLateMs === null || outcome !== 'recovered' || downtimeMs === null)
+    return null;
   // A leader that outlasts an outage recovers when the outage ends.
   const longestMs = Math.max(Number(cap), Number(settings.get('outage_ms') ?? 0));
   return downtimeMs > longestMs + maxTimerLateMs + PAST_CAP_MS
@@ -40,7 +41,7 @@ function pastCap({ trial: { outcome, downtimeMs, maxTimerLateMs }, settings }: T
 }
 
 function wrongDowntime({ trial: { scheduledCrashMs, recoveredMs, downtimeMs } }: TrialRow): string | null {
-  if (recoveredMs === null || downtimeMs === null) return null;
+  if (scheduledCrashMs === null || recoveredMs === null || downtimeMs === null) return null;
   const differenceMs = recoveredMs - scheduledCrashMs;
   return Math.abs(downtimeMs - Math.max(0, differenceMs)) > ROUNDING_MS
     ? `downtime_ms is ${downtimeMs}, but recovered_ms − scheduled_crash_ms is ${toMicroseconds(differenceMs)}`

@@ -1,6 +1,6 @@
 import { csvText, VERSION_COLUMN } from '../../shared/basics/csv';
 import { splitVoteOf } from '../../shared/results/trialColumns';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
 import { END_COLUMN_NAMES, followingFields, withFailureFields, type RowSettings } from './settingColumns';
 import type { TrialRow } from './trialsCsv';
@@ -34,7 +34,7 @@ export class TrialWriter {
   }
 
   /** Encodes trials as the next rows of trials.csv. */
-  encode(trials: readonly TrialRecord[]): Buffer {
+  encode(trials: readonly StoredTrial[]): Buffer {
     const csv = new CsvBuffer(trials.length * TYPICAL_ROW_BYTES);
     for (const trial of trials) this.#write(csv, trial, this.#rowEnd(trial));
     return csv.content;
@@ -48,7 +48,7 @@ export class TrialWriter {
     return csv.content;
   }
 
-  #rowEnd({ availability, shareWithoutCommits }: TrialRecord, version?: string): Buffer {
+  #rowEnd({ availability, shareWithoutCommits }: StoredTrial, version?: string): Buffer {
     const isShared = availability === null && shareWithoutCommits === null;
     const known = isShared ? this.#rowEnds.get(version) : undefined;
     if (known !== undefined) return known;
@@ -60,7 +60,7 @@ export class TrialWriter {
     return rowEnd;
   }
 
-  #write(csv: CsvBuffer, trial: TrialRecord, rowEnd: Buffer): void {
+  #write(csv: CsvBuffer, trial: StoredTrial, rowEnd: Buffer): void {
     const shared = (this.#shared ??= sharedFieldsOf(trial));
     csv.raw(shared.runId);
     csv.numberField(trial.trial);
@@ -79,7 +79,7 @@ export class TrialWriter {
   }
 }
 
-function sharedFieldsOf(trial: TrialRecord): SharedFields {
+function sharedFieldsOf(trial: StoredTrial): SharedFields {
   const csv = new CsvBuffer(TYPICAL_ROW_BYTES);
   csv.timeField(trial.electionTimeoutMinMs);
   csv.timeField(trial.electionTimeoutMaxMs);
@@ -96,7 +96,7 @@ function sharedFieldsOf(trial: TrialRecord): SharedFields {
   };
 }
 
-function writeElection(csv: CsvBuffer, trial: TrialRecord): void {
+function writeElection(csv: CsvBuffer, trial: StoredTrial): void {
   csv.timeField(trial.scheduledCrashMs);
   csv.timeField(trial.crashMs);
   csv.timeField(trial.detectedMs);
@@ -119,7 +119,7 @@ function writeElection(csv: CsvBuffer, trial: TrialRecord): void {
   csv.booleanField(trial.firstTermSplit);
 }
 
-function writeOptionalFields(csv: CsvBuffer, trial: TrialRecord): void {
+function writeOptionalFields(csv: CsvBuffer, trial: StoredTrial): void {
   csv.timeField(trial.observedMs);
   csv.numberField(trial.spuriousElections);
   csv.numberField(trial.spuriousLateHeartbeat);

@@ -3,7 +3,9 @@ import { columnOf, csvRows, textOfCsv, type CsvValue } from '../../shared/basics
 import { LabError } from '../../shared/basics/errors';
 import { latencyAsLabel } from '../../shared/migrations/trials';
 import {
+  compactRecordSchema,
   FAILURE_COLUMN_NAMES,
+  NOT_IN_COMPACT,
   SPLIT_VOTE_COLUMN,
   TRIAL_COLUMNS,
   trialRecordSchema,
@@ -11,19 +13,23 @@ import {
   type TrialField,
   type TrialValue,
 } from '../../shared/results/trialColumns';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial, TrialRecord } from '../../shared/results/trialRecord';
 import {
   checked,
   columnNames,
   fieldsOf,
   isEmpty,
   isFieldEnd,
-  quotedRows,
   rowsIn,
   toMicroseconds,
   type Line,
 } from './csvLines';
-import { END_COLUMN_NAMES, SETTING_COLUMN_NAMES, withFailureFields } from './settingColumns';
+import {
+  END_COLUMN_NAMES,
+  OTHER_SETTINGS_COLUMN,
+  SETTING_COLUMN_NAMES,
+  withFailureFields,
+} from './settingColumns';
 
 /**
  * trials.csv follows RFC 4180, with one header line, units in the column names, empty fields for values that do not
@@ -40,11 +46,12 @@ function isTimeField(field: TrialField): field is TimeField {
 const TIME_FIELDS = TRIAL_COLUMNS.map(({ field }) => field).filter(isTimeField);
 
 /** Returns a copy of the trial with its times rounded to the microsecond, as in trials.csv. */
-export function asWritten(trial: TrialRecord): TrialRecord {
+export function asWritten<Trial extends Record<TimeField, number | null>>(trial: Trial): Trial {
   const written = { ...trial };
+  const times: Record<TimeField, number | null> = written;
   for (const field of TIME_FIELDS) {
-    const ms = written[field];
-    if (ms !== null) written[field] = toMicroseconds(ms);
+    const ms = times[field];
+    if (ms !== null) times[field] = toMicroseconds(ms);
   }
   return written;
 }
@@ -61,6 +68,8 @@ export const TRIALS_COLUMN_NAMES = [
   ...withFailureFields(END_COLUMN_NAMES, FAILURE_COLUMN_NAMES),
 ];
 
+const SETTING_NAMES = new Set([...SETTING_COLUMN_NAMES, ...END_COLUMN_NAMES, OTHER_SETTINGS_COLUMN]);
+
 export const TRIALS_HEADER = csvRows([TRIALS_COLUMN_NAMES]);
 
 /** Returns the header of trial rows that are written without the setting columns, or with only the first of `END_COLUMN_NAMES`. */
@@ -71,7 +80,7 @@ export function recordsHeader(end: readonly string[] = []): string {
 }
 
 export interface TrialRow {
-  readonly trial: TrialRecord;
+  readonly trial: StoredTrial;
   /** The row's 1-based line number. */
   readonly line: number;
   /** The row's non-empty setting fields by column name. Successive rows with equal fields share one map. */
@@ -80,18 +89,17 @@ export interface TrialRow {
 
 /**
  * Parses the text of a trials.csv. Columns are matched by name, and unknown columns are ignored. A last line without a
- * line break is a partial row left by a crash, and is dropped.
+ * line break is a partial row left by a crash, and is dropped. So are rows from a compact CSV.
  *
  * @throws LabError `bad-file` with the line and column that cannot be parsed
  */
 export function parseTrials(text: string): TrialRecord[] {
   const reader = new TrialReader();
-  return reader.read(text.slice(0, text.lastIndexOf('\n') + 1));
+  return reader.read(text.slice(0, text.lastIndexOf('\n') + 1)).filter((trial) => trial.splitTerms !== null);
 }
 
-/** Returns the required trials.csv columns that are missing from a header line. */
-export function missingColumns(headerLine: string): string[] {
-  const header = columnNames(quotedRows(headerLine)[0] ?? []);
+/** Returns the required trials.csv columns that are missing from a header. */
+export function missingColumns(header: readonly string[]): string[] {
   const lacks = trialRecordSchema.safeParse({}).error?.issues ?? [];
   return lacks.map(({ path }) => columnOf(String(path[0]))).filter((column) => !header.includes(column));
 }
@@ -106,9 +114,11 @@ export class TrialReader {
   #line = 1;
   /** Field texts of the previous row. Most fields repeat from row to row and are not parsed again. */
   readonly #texts: string[] = [];
+  /** The last whole trial. */
   #last: TrialRecord | null = null;
-  /** Parsed values of the current row's fields that differ from the previous row. */
+  /** Parsed values of the fields that have changed since `#last`. */
   readonly #changed = new Map<TrialField, unknown>();
+  #splitVote = '';
 
   /**
    * Parses the next lines of the CSV file into trials.
@@ -116,7 +126,7 @@ export class TrialReader {
    * @param text complete lines only
    * @throws LabError `bad-file` with the line and column that cannot be parsed
    */
-  read(text: string): TrialRecord[] {
+  read(text: string): StoredTrial[] {
     return this.readRows(text).map(({ trial }) => trial);
   }
 
@@ -175,8 +185,8 @@ export class TrialReader {
       this.#changed.set('latency', label);
       this.#takeSetting(name, samples);
     } else if (column !== undefined) this.#changed.set(column.field, valueIn(column, text));
-    else if (SETTING_COLUMN_NAMES.includes(name) || END_COLUMN_NAMES.includes(name))
-      this.#takeSetting(name, textOfCsv(text.trim()));
+    else if (name === SPLIT_VOTE_COLUMN) this.#splitVote = text;
+    else if (SETTING_NAMES.has(name)) this.#takeSetting(name, textOfCsv(text.trim()));
   }
 
   #takeSetting(column: string, text: string): void {
@@ -186,7 +196,21 @@ export class TrialReader {
     this.#settings = settings;
   }
 
-  #trial(): TrialRecord {
+  #isEmpty(field: TrialField): boolean {
+    return (this.#changed.has(field) ? this.#changed.get(field) : (this.#last?.[field] ?? null)) === null;
+  }
+
+  #compactTrial(): StoredTrial {
+    const cells = new Map<string, unknown>(this.#changed).set('splitVote', plainValue(this.#splitVote));
+    return checked(
+      compactRecordSchema.safeParse({ ...this.#last, ...Object.fromEntries(cells) }),
+      this.#line,
+      cells,
+    );
+  }
+
+  #trial(): StoredTrial {
+    if (NOT_IN_COMPACT.every((field) => this.#isEmpty(field))) return this.#compactTrial();
     const changed = this.#changed;
     const trial =
       this.#last === null

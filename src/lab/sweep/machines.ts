@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { probit } from 'simple-statistics';
 import { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
-import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { StoredTrial } from '../../shared/results/trialRecord';
 import { sweepMachineSchema, type SweepMachine } from '../../shared/sweep/machines';
 import { readJson } from '../runs/jsonFile';
 import { loadTrials } from '../runs/library';
@@ -23,12 +23,12 @@ export async function readMachines(folder: string): Promise<readonly SweepMachin
 
 /** Compares the downtimes that each machine measured in a sweep on real nodes. */
 export async function compareMachines(folder: string, cells: number): Promise<readonly SweepMachine[]> {
-  const ofCells: TrialRecord[][] = [];
+  const ofCells: StoredTrial[][] = [];
   for (let cell = 0; cell < cells; cell += 1) ofCells.push(await trialsOf(folder, cell));
   return compared(ofCells);
 }
 
-async function trialsOf(folder: string, cell: number): Promise<TrialRecord[]> {
+async function trialsOf(folder: string, cell: number): Promise<StoredTrial[]> {
   try {
     return await loadTrials(join(folder, CELLS_FOLDER), cellRunId(cell));
   } catch (error) {
@@ -37,7 +37,7 @@ async function trialsOf(folder: string, cell: number): Promise<TrialRecord[]> {
   }
 }
 
-function compared(ofCells: readonly (readonly TrialRecord[])[]): SweepMachine[] {
+function compared(ofCells: readonly (readonly StoredTrial[])[]): SweepMachine[] {
   const strata = ofCells.map((trials) =>
     trials.flatMap(({ host, downtimeMs }) =>
       downtimeMs === null ? [] : [{ group: host ?? OWN_MACHINE, value: downtimeMs }],
@@ -73,7 +73,7 @@ function compared(ofCells: readonly (readonly TrialRecord[])[]): SweepMachine[] 
   });
 }
 
-function countsOf(trials: readonly TrialRecord[]): Map<string, { trials: number; clean: number }> {
+function countsOf(trials: readonly StoredTrial[]): Map<string, { trials: number; clean: number }> {
   const counts = new Map<string, { trials: number; clean: number }>();
   for (const { host, clean } of trials) {
     const name = host ?? OWN_MACHINE;

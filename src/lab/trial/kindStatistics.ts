@@ -4,6 +4,7 @@ import {
   SPURIOUS_CAUSES,
   SPURIOUS_COLUMN,
   type SpuriousCause,
+  type StoredTrial,
   type TrialRecord,
 } from '../../shared/results/trialRecord';
 import { leaderReturns } from '../../shared/experiment/experimentKinds';
@@ -116,7 +117,7 @@ export class ClientTally {
   #acknowledged: number | null = null;
   #observedMs = 0;
 
-  add(trial: TrialRecord): void {
+  add(trial: StoredTrial): void {
     if (trial.clientDowntimeMs === null) this.#unserved += 1;
     else this.#downtimesMs.add(trial.clientDowntimeMs);
     if (trial.acknowledgedCommands === null || trial.observedMs === null) return;

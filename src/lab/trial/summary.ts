@@ -1,10 +1,11 @@
 import type { RunSummary, TrialStatistics } from '../../shared/results/runStatistics';
 import type { DowntimeIntervals, Proportion } from '../../shared/basics/estimates';
-import type { FailedTermClass, TrialPoint, TrialRecord } from '../../shared/results/trialRecord';
+import type { FailedTermClass, StoredTrial, TrialPoint, TrialRecord } from '../../shared/results/trialRecord';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { SkippedFaultTally } from '../../shared/experiment/skippedFaults';
 import { proportionOf } from '../../shared/basics/proportion';
 import { isFirstTermUnknown, isOutcomeUnknown } from '../../shared/results/unknownOutcomes';
+import { hasSplitVote } from '../../shared/results/trialColumns';
 import { WinTally } from '../../shared/results/wins';
 import { RateLine } from './rateLine';
 import { SortedSamples } from '../statistics/sortedSamples';
@@ -27,6 +28,8 @@ export interface RunDigest {
   readonly trials: readonly TrialPoint[];
 }
 
+const UNKNOWN_TERMS = { split: null, preempted: null, refused: null, noQuorum: null, lost: null };
+
 class TrialTally {
   readonly #downtimesMs = new SortedSamples();
   readonly #failedTerms: Record<FailedTermClass, number> = {
@@ -36,6 +39,8 @@ class TrialTally {
     noQuorum: 0,
     lost: 0,
   };
+  /** False once a trial lacks its failed terms and leaders. Figures of the other trials alone would pass for all. */
+  #knowsTerms = true;
   #trials = 0;
   /** Number of trials whose kind requires an election: the denominator of the split-vote rate. */
   #electing = 0;
@@ -52,20 +57,29 @@ class TrialTally {
   readonly #clients = new ClientTally();
   readonly #availability = new AvailabilityTally();
 
-  add(trial: TrialRecord): void {
+  add(trial: StoredTrial): void {
     this.#trials += 1;
     if (trial.downtimeMs === null) this.#capped += 1;
     else this.#downtimesMs.add(trial.downtimeMs);
     if (KIND_TRAITS[trial.kind].elects) {
       this.#electing += 1;
-      if (trial.splitTerms > 0) this.#withSplit += 1;
-      if (trial.firstTermSplit) this.#firstTermSplit += 1;
+      if (hasSplitVote(trial)) this.#withSplit += 1;
       if (isOutcomeUnknown(trial)) this.#unknown += 1;
-      if (isFirstTermUnknown(trial)) this.#firstTermUnknown += 1;
     }
     if (trial.termsUsed !== null) {
       this.#termsUsed += trial.termsUsed;
       this.#mostTermsUsed = Math.max(this.#mostTermsUsed ?? 0, trial.termsUsed);
+    }
+    this.#clients.add(trial);
+    if (trial.splitTerms === null) this.#knowsTerms = false;
+    else this.#addDetails(trial);
+  }
+
+  /** Counts what a trial from a compact CSV lacks. */
+  #addDetails(trial: TrialRecord): void {
+    if (KIND_TRAITS[trial.kind].elects) {
+      if (trial.firstTermSplit) this.#firstTermSplit += 1;
+      if (isFirstTermUnknown(trial)) this.#firstTermUnknown += 1;
     }
     const failed = this.#failedTerms;
     failed.split += trial.splitTerms;
@@ -76,7 +90,6 @@ class TrialTally {
     this.#spurious.add(trial);
     this.#rejoin.add(trial);
     this.#oldLeader.add(trial);
-    this.#clients.add(trial);
     this.#availability.add(trial);
   }
 
@@ -109,13 +122,15 @@ class TrialTally {
     return {
       trials: this.#trials,
       splitVoteRate: rateOf(this.#withSplit, this.#unknown),
-      firstTermSplitRate: rateOf(this.#firstTermSplit, this.#firstTermUnknown),
+      firstTermSplitRate: this.#knowsTerms
+        ? rateOf(this.#firstTermSplit, this.#firstTermUnknown)
+        : proportionOf({ successes: 0, n: 0 }),
       downtimeMs: downtimeQuantiles(samples, capped),
       termsUsed: {
         mean: recovered === 0 ? null : this.#termsUsed / recovered,
         max: this.#mostTermsUsed,
       },
-      failedTerms: { ...this.#failedTerms },
+      failedTerms: { ...(this.#knowsTerms ? this.#failedTerms : UNKNOWN_TERMS) },
       capped,
       ...this.#spurious.statistics(),
       ...this.#rejoin.statistics(),
@@ -138,15 +153,15 @@ export class SummaryBuilder {
   readonly #skipped = new SkippedFaultTally();
   readonly #wins = new WinTally();
 
-  add(trial: TrialRecord): void {
+  add(trial: StoredTrial): void {
     this.#all.add(trial);
     if (trial.startedOver !== null) this.#startedOver = (this.#startedOver ?? 0) + trial.startedOver;
     if (trial.skippedFaults !== null) this.#skipped.add(trial.skippedFaults);
     if (trial.addedDelayMs !== null) this.#addedDelay.add(trial.addedDelayMs);
     this.#sample.add(trial);
     if (KIND_TRAITS[trial.kind].elects) {
-      this.#rates.add(isOutcomeUnknown(trial) ? null : trial.splitTerms > 0);
-      this.#wins.add(trial.nodes, trial.oldLeader, trial.newLeader);
+      this.#rates.add(isOutcomeUnknown(trial) ? null : hasSplitVote(trial));
+      if (trial.splitTerms !== null) this.#wins.add(trial.nodes, trial.oldLeader, trial.newLeader);
     }
     if (trial.clean) this.#clean.add(trial);
   }
@@ -186,7 +201,7 @@ export class SummaryBuilder {
   }
 }
 
-export function summarise(trials: Iterable<TrialRecord>, runFolder: string | null): RunSummary {
+export function summarise(trials: Iterable<StoredTrial>, runFolder: string | null): RunSummary {
   const builder = new SummaryBuilder();
   for (const trial of trials) builder.add(trial);
   return builder.summary(runFolder);

@@ -24,6 +24,7 @@ import {
 } from '../results/runStatistics';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
 import { whoWins } from '../results/whoWins';
+import { nodesDiffer } from '../results/wins';
 import { availabilityCell } from './failureBlocks';
 import { winRows } from './winBlocks';
 import { runSafetyInWords, violationInWords } from '../safety/safetyReport';
@@ -51,6 +52,7 @@ export interface RunResult {
   readonly intervals?: Partial<Record<keyof DowntimeQuantiles, QuantileInterval | null>>;
 }
 
+const NOT_IN_CSV: Value = { ...NOT_KNOWN, detail: 'not in the compact CSV' };
 const TONES: Readonly<Record<Verdict, Tone>> = { agrees: 'good', differs: 'warn', 'too-few': 'soft' };
 
 /** Builds the line that states a safety violation. Every result puts it first, above `runBlocks` and any heading. */
@@ -126,9 +128,10 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
   const added = addedDelayOf(experiment, summary);
   const beside =
     predicted === null ? [] : [`predicted ${predictedPercent(predicted, agreement?.predicted.elections)}`];
-  const failed = FAILED_TERM_CLASSES.map(
-    (why) => `${count(failedTerms[why])} ${FAILED_TERM_IN_WORDS[why].name}`,
+  const failed = FAILED_TERM_CLASSES.flatMap((why) =>
+    failedTerms[why] === null ? [] : `${count(failedTerms[why])} ${FAILED_TERM_IN_WORDS[why].name}`,
   );
+  const isCompact = failed.length === 0;
   const further = furtherMetricsOf(experiment).flatMap((metric): (readonly [Cell, Cell])[] => {
     const reading = metric.read(summary);
     const details = reading === null ? [] : (metric.details?.(summary, experiment) ?? []);
@@ -140,15 +143,17 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
   const availability = availabilityCell(summary);
   return facts([
     availability && ['Availability', availability],
+    isCompact && experiment.failure !== undefined && ['Availability', NOT_IN_CSV],
     [
       'Split-vote rate',
       whyNot === null ? rateCell(splitVoteRate, ...beside) : { ...NOT_KNOWN, detail: whyNot },
     ],
-    whyNot === null && ['First-term split rate', rateCell(firstTermSplitRate)],
+    whyNot === null && ['First-term split rate', isCompact ? NOT_IN_CSV : rateCell(firstTermSplitRate)],
+    isCompact && whyNot === null && nodesDiffer(experiment) && ['Who wins', NOT_IN_CSV],
     ...winRows(whyNot === null ? whoWins(experiment, summary) : null),
     ...winRows(whoWins(experiment, agreement?.predicted ?? {}, { isPredicted: true }), 'Predicted to win'),
     added && ['Added by this machine', addedDelayInWords(added)],
-    ['Failed terms', failed.join(' · ')],
+    ['Failed terms', isCompact ? NOT_IN_CSV : failed.join(' · ')],
     ['Terms used', `mean ${decimal(termsUsed.mean, 2)} · max ${decimal(termsUsed.max, 0)}`],
     ...further,
   ]);

@@ -12,16 +12,18 @@ export interface OwnCsv {
   readonly trialsFrom?: string;
 }
 
-const OF_RUN = 'export "Trials" in the window, or run raft-lab report RUN --csv full';
+export const EXPORT_OF_RUN = 'export "Trials" in the window, or run raft-lab report RUN --csv full';
 
 export const TRIALS_CSV: OwnCsv = { columns: ['trial', 'alive', 'split_terms'], what: 'a trials CSV' };
 
+export const COMPACT_CSV: OwnCsv = {
+  columns: ['run_id', 'trial', 'split_vote', 'crash_mode'],
+  what: 'a compact CSV',
+};
+
 const KINDS: readonly OwnCsv[] = [
   TRIALS_CSV,
-  {
-    columns: ['run_id', 'trial', 'split_vote', 'terms_used', 'crash_mode'],
-    what: 'a compact CSV, which has too few columns to import',
-  },
+  COMPACT_CSV,
   {
     columns: ['run_id', 'term', 'candidates', 'votes'],
     what: 'a terms CSV, which has one row per election term',
@@ -32,7 +34,7 @@ const KINDS: readonly OwnCsv[] = [
     trialsFrom: 'export "All trials" in the window, or run raft-lab report RUN… --csv full',
   },
   {
-    columns: ['cell', 'run_id', 'state', 'split_vote_rate'],
+    columns: ['cell', 'state', 'trials', 'clean'],
     what: 'a sweep’s cells CSV, which has one row per cell',
     trialsFrom: 'export the sweep’s trials in the window, or take a trials.csv from its cells folder',
   },
@@ -59,6 +61,6 @@ export function ownCsvOf(headerLine: string): OwnCsv | null {
 }
 
 /** Says what a file is, and which export to import instead. */
-export function whyNotImported({ what, trialsFrom = OF_RUN }: OwnCsv): string {
-  return `This is ${what}. Only a full trials CSV can be imported: ${trialsFrom}.`;
+export function whyNotImported({ what, trialsFrom = EXPORT_OF_RUN }: OwnCsv): string {
+  return `This is ${what}. Only a CSV of trials can be imported: ${trialsFrom}.`;
 }

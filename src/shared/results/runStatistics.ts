@@ -25,7 +25,8 @@ const statisticsShape = {
   firstTermSplitRate: proportionSchema,
   downtimeMs: quantilesSchema,
   termsUsed: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
-  failedTerms: z.record(failedTermClassSchema, z.int()),
+  /** The counts are null, and the first-term rate has no trials, if a trial comes from a compact CSV. */
+  failedTerms: z.record(failedTermClassSchema, z.int().nullable()),
   capped: z.int(),
   /** Spurious-election statistics. Present only for experiment kinds that observe the cluster for a fixed time. */
   spurious: z

@@ -130,12 +130,62 @@ type Row = z.infer<typeof trialRecordSchema>;
 export type TrialField = keyof Row;
 export type TrialValue = Row[TrialField];
 
-/** Name of the split-vote column of trials.csv. It is derived from other columns, so parsers ignore it. */
+const lacking = z.null().default(null);
+/** The fields that every whole trial has, and that a compact CSV has no column for. */
+const notInCompact = {
+  alive: lacking,
+  scheduledCrashMs: lacking,
+  crashMs: lacking,
+  detectedMs: lacking,
+  electedMs: lacking,
+  recoveredMs: lacking,
+  oldLeader: lacking,
+  newLeader: lacking,
+  oldTerm: lacking,
+  newTerm: lacking,
+  splitTerms: lacking,
+  preemptedTerms: lacking,
+  refusedTerms: lacking,
+  noQuorumTerms: lacking,
+  lostTerms: lacking,
+  maxTimerLateMs: lacking,
+  firstTermSplit: lacking,
+};
+export const NOT_IN_COMPACT = z.object(notInCompact).keyof().options;
+
+/** One row of a compact CSV, or of the trials.csv of its import. */
+export const compactRecordSchema = trialRecordSchema
+  .extend({
+    ...notInCompact,
+    seed: countIfMeasured,
+    engine: engineSchema,
+    kind: experimentKindSchema,
+    splitVote: z.literal([0, 1]).nullable(),
+  })
+  .refine(({ kind, splitVote }) => splitVote !== null || !KIND_TRAITS[kind].elects, {
+    path: ['splitVote'],
+    error: 'must be 0 or 1',
+  })
+  .refine(({ outcome, downtimeMs }) => downtimeMs !== null || outcome !== 'recovered', {
+    path: ['downtimeMs'],
+    error: 'must be a number if the trial recovered',
+  });
+
+/** Name of the split-vote column. Parsers ignore it in a row that has `split_terms`, from which it is derived. */
 export const SPLIT_VOTE_COLUMN = 'split_vote';
 
 /** Returns 1 for a split vote and 0 otherwise, so that the mean is the rate. Null for a kind without elections. */
-export function splitVoteOf({ kind, splitTerms }: Pick<Row, 'kind' | 'splitTerms'>): number | null {
-  return KIND_TRAITS[kind].elects ? Math.sign(splitTerms) : null;
+export function splitVoteOf(trial: Pick<Row, 'kind'> & Votes): number | null {
+  return KIND_TRAITS[trial.kind].elects ? Number(hasSplitVote(trial)) : null;
+}
+
+/** What a trial says of its split votes: their number, or only whether there was one. */
+export type Votes =
+  | Pick<Row, 'splitTerms'>
+  | Pick<z.infer<typeof compactRecordSchema>, 'splitTerms' | 'splitVote'>;
+
+export function hasSplitVote(trial: Votes): boolean {
+  return trial.splitTerms === null ? trial.splitVote === 1 : trial.splitTerms > 0;
 }
 
 export const NOT_MEASURED = z.object({ ...measuredByKind, ...measuredInFailure }).parse({});

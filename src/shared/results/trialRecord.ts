@@ -1,10 +1,13 @@
 import { z } from 'zod';
-import type { trialRecordSchema } from './trialColumns';
+import type { compactRecordSchema, trialRecordSchema } from './trialColumns';
 
 /** This file defines the records of an experiment. docs/measuring.md explains the terminology. */
 
 /** One row of trials.csv. */
 export type TrialRecord = z.infer<typeof trialRecordSchema>;
+
+/** A trial of a stored run. One that was imported from a compact CSV has null for `splitTerms` and all that it lacks. */
+export type StoredTrial = TrialRecord | z.infer<typeof compactRecordSchema>;
 
 export const failedTermClassSchema = z.enum(['split', 'preempted', 'refused', 'noQuorum', 'lost']);
 export type FailedTermClass = z.infer<typeof failedTermClassSchema>;

@@ -3,6 +3,7 @@ import { withDelayLabels } from '../delays/distribution';
 import type { Proportion } from '../basics/estimates';
 import { count, percent, plural } from '../basics/format';
 import { proportionOf } from '../basics/proportion';
+import { hasSplitVote, type Votes } from './trialColumns';
 import type { TrialRecord } from './trialRecord';
 
 /**
@@ -10,10 +11,10 @@ import type { TrialRecord } from './trialRecord';
  * Counting it as "no split vote" would lower the rate, and leaving it out would keep only the fast elections.
  */
 
-type Outcome = Pick<TrialRecord, 'downtimeMs' | 'splitTerms'>;
+type Outcome = Pick<TrialRecord, 'downtimeMs'> & Votes;
 
-export function isOutcomeUnknown({ downtimeMs, splitTerms }: Outcome): boolean {
-  return downtimeMs === null && splitTerms === 0;
+export function isOutcomeUnknown(trial: Outcome): boolean {
+  return trial.downtimeMs === null && !hasSplitVote(trial);
 }
 
 /** Whether a trial was capped before any term had failed, so that its first term could still have split. */
@@ -26,7 +27,7 @@ export function isFirstTermUnknown(trial: TrialRecord): boolean {
 export function splitVoteRateOf(trials: readonly Outcome[], earlier?: Proportion): Proportion {
   const unknown = (earlier?.unknown ?? 0) + trials.filter(isOutcomeUnknown).length;
   return proportionOf({
-    successes: (earlier?.successes ?? 0) + trials.filter(({ splitTerms }) => splitTerms > 0).length,
+    successes: (earlier?.successes ?? 0) + trials.filter(hasSplitVote).length,
     n: (earlier?.n ?? 0) + trials.length,
     ...(unknown > 0 && { unknown }),
   });

@@ -5,7 +5,6 @@ import { text } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { exportRun } from '../../../src/lab/runs/exportRun';
-import { COMPACT_HEADER } from '../../../src/lab/runs/compactCsv';
 import { importFile, importRun } from '../../../src/lab/runs/importRun';
 import { loadRun, loadTrials, runInfo } from '../../../src/lab/runs/library';
 import { TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
@@ -198,8 +197,7 @@ describe('nothing is left of an import', () => {
 
   it.each([
     ['another file', 'a,b\n1,2\n', /Line 1: there is no column run_id/],
-    ['a compact CSV', COMPACT_HEADER, /compact CSV.*--csv full/],
-    ['a compact CSV from a spreadsheet', COMPACT_HEADER.replaceAll(',', ';'), /compact CSV/],
+    ['a sweep’s compact table', 'cell,nodes,state,trials,clean,raft_lab_version\n', /is a sweep’s cells CSV/],
     ['a terms CSV', TERMS_HEADER, /is a terms CSV.*--csv full/],
     ['manual elections', 'recovered_at,cause,downtime_ms,new_leader\n', /is a table of manual elections/],
     ['a watch', 'time,event,member,term,gap_ms,pause_ms\n', /events in a watched cluster/],

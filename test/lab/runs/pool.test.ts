@@ -45,7 +45,7 @@ const noReport = () => Promise.reject(new Error('A CSV needs no report.'));
 
 it.each([
   ['trials', 97],
-  ['compact', 33],
+  ['compact', 36],
 ] as const)(
   'the %s CSV of several runs has the trials that their pooled rate counts',
   async (kind, columns) => {

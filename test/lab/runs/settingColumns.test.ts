@@ -20,10 +20,13 @@ import { experimentFileOf } from '../../../src/lab/runs/runFiles';
 import { experimentSetup } from '../../../src/lab/trial/trialContext';
 import { runLine } from '../../../src/main/cli/printed/library';
 import { csvRows } from '../../../src/shared/basics/csv';
+import { isRecord } from '../../../src/shared/basics/isRecord';
 import { DEFAULT_SETTINGS, timingOf } from '../../../src/shared/cluster/settings';
+import { withFast } from '../../../src/shared/experiment/chargedWrites';
 import { crashOf, experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
 import { differingSettings } from '../../../src/shared/results/runs/differingSettings';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
+import { ALL_SETTINGS } from '../../../src/shared/settings/describe';
 import { SETTINGS } from '../../../src/shared/settings/settings';
 import { expandValues } from '../../../src/shared/sweep/values';
 import { usualSettings } from '../../../src/shared/systems/measured';
@@ -82,8 +85,8 @@ async function record(experiment: Experiment): Promise<string> {
   return recorder.runId;
 }
 
-async function exported(runId: string): Promise<string> {
-  const file = await exportRun(folder, { runId, kind: 'trials' }, () => Promise.reject(new Error()));
+async function exported(runId: string, kind: 'trials' | 'compact' = 'trials'): Promise<string> {
+  const file = await exportRun(folder, { runId, kind }, () => Promise.reject(new Error()));
   return text(Readable.from(file.open()));
 }
 
@@ -94,6 +97,8 @@ async function imported(csv: string): Promise<RunInfo> {
 const csvOf = async (experiment: Experiment): Promise<string> => exported(await record(experiment));
 const firstColumns = (csv: string, count: number): string =>
   csvRows(quotedRows(csv).map((row) => row.slice(0, count)));
+const valueAt = (experiment: Experiment, path: string): unknown =>
+  path.split('.').reduce<unknown>((value, key) => (isRecord(value) ? value[key] : undefined), experiment);
 const withoutFirstRow = (csv: string): string => csvRows(quotedRows(csv).toSpliced(1, 1));
 
 /** Example values of any settings, as far as they go together. */
@@ -132,6 +137,23 @@ describe('export and import', () => {
         expect(twice.unknownSettings).toEqual([]);
       }),
       { numRuns: 50 },
+    );
+  });
+
+  it('keep every setting in a compact CSV, except long lists of samples, which become unknown', async () => {
+    const fast = (experiment: Experiment) =>
+      experimentSchema.safeParse({ ...withFast(experiment, true), stretch: 2 }).data ?? experiment;
+    await fc.assert(
+      fc.property(fc.oneof(experiments, experiments.map(fast)), async (experiment) => {
+        const once = await imported(await exported(await record(experiment), 'compact'));
+        const twice = await imported(await exported(once.runId, 'compact'));
+        const long = ALL_SETTINGS.map(({ path }) => path).filter(
+          (path) => (JSON.stringify(valueAt(experiment, path)) ?? '').length > 8000,
+        );
+        expect(twice.unknownSettings?.toSorted()).toEqual(long.toSorted());
+        if (long.length === 0) expect(twice.experiment).toEqual(experiment);
+      }),
+      { numRuns: 80, seed: 148 },
     );
   });
 

@@ -67,11 +67,6 @@ it.each([
     { persist: '1', raft_lab_version: VERSION },
   ],
   [
-    `report ${LONG_PINGS} --csv compact --out`,
-    /compact CSV.*--csv full/,
-    { engine: 'simulation', outcome: 'recovered', pre_vote: 'false', check_quorum: 'false', loss: '0' },
-  ],
-  [
     'diagnose test/fixtures/diagnose/incidents/etcd/etcd-17 --csv',
     /elections in a diagnosis/,
     { raft_lab_version: VERSION },

@@ -11,7 +11,7 @@ import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { runLine } from '../printed/library';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { note, print } from '../../../terminal/io/output';
-import { runForJson } from '../printed/storedJson';
+import { listedRunForJson } from '../printed/storedJson';
 
 export const importTrials = command({
   takes: one('file'),
@@ -32,7 +32,7 @@ export const importTrials = command({
       if (runIds.length > 1) note(`Imported ${plural(runIds.length, 'run')}.`);
       print(
         flags.json
-          ? JSON.stringify({ ...infos.map(runForJson)[0], runIds }, null, 2)
+          ? JSON.stringify({ ...infos.map(listedRunForJson)[0], runIds }, null, 2)
           : infos.map(runLine).join('\n'),
       );
       return 0;

@@ -6,7 +6,7 @@ import { json, runs as runsFlag, runsFolderOf } from '../../../terminal/flags/ou
 import { pointToDesktopResults } from '../printed/desktopResults';
 import { runLine } from '../printed/library';
 import { note, print } from '../../../terminal/io/output';
-import { runForJson } from '../printed/storedJson';
+import { listedRunForJson } from '../printed/storedJson';
 
 export const runs = command({
   takes: several('words'),
@@ -16,7 +16,7 @@ export const runs = command({
     const folder = runsFolderOf(flags);
     await cleanUpAfterKilledLabs(folder);
     const found = searchRuns(await listRuns(folder), words.join(' '));
-    if (flags.json) print(JSON.stringify(found.map(runForJson), null, 2));
+    if (flags.json) print(JSON.stringify(found.map(listedRunForJson), null, 2));
     else if (found.length === 0) {
       note(`No runs in ${folder}${words.length === 0 ? '' : ' match these words'}.`);
       await pointToDesktopResults('runs', folder, hasRuns);

@@ -1,5 +1,5 @@
 import { asRun } from '../../../shared/experiment/chargedWrites';
-import type { RunInfo } from '../../../shared/results/runs/run';
+import { knownStart, type RunInfo } from '../../../shared/results/runs/run';
 import { givenNameOf } from '../../../shared/results/runs/title';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 
@@ -9,6 +9,10 @@ import type { SweepInfo } from '../../../shared/sweep/sweepData';
 export function runForJson<Run extends Pick<RunInfo, 'name' | 'experiment'>>(run: Run): Run {
   const name = givenNameOf(run) ?? run.name.replace(', latency ', ', delay ');
   return { ...run, name, experiment: asRun(run.experiment) };
+}
+
+export function listedRunForJson(info: RunInfo): object {
+  return { ...runForJson(info), startedAt: knownStart(info) };
 }
 
 export function sweepForJson(info: SweepInfo): SweepInfo {

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { count, duration, interval, percent, UNKNOWN } from '../../../shared/basics/format';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { latencyCell, timeoutsCell, type ListedRun } from '../../../shared/results/runs/listing';
-import type { RunInfo } from '../../../shared/results/runs/run';
+import { knownStart, type RunInfo } from '../../../shared/results/runs/run';
 import { linksInWords } from '../../../shared/delays/placesText';
 import { whyNoRate } from '../../../shared/results/headlineRate';
 import { hasUnknownLinks, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
@@ -55,10 +55,11 @@ const SPLITS = 4;
 
 function cellsOf(run: RunInfo): readonly string[] {
   const isLost = run.damage?.settings === 'lost';
+  const start = knownStart(run);
   const summary = summaryOf(run);
   const isStuck = summary?.availability?.outcome === 'stuck';
   return [
-    dayAndTime(run.startedAt),
+    start === null ? UNKNOWN : dayAndTime(start),
     isLost ? UNKNOWN : timeoutsCell(run),
     isLost ? UNKNOWN : latencyCell(run),
     trialsOf(run),

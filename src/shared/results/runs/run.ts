@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { resultIdSchema } from '../resultId';
+import { resultIdSchema, startIn } from '../resultId';
 import type { Experiment } from '../../experiment/experiment';
 import { labelChangeSchema, type Labelled } from '../labels';
 import type { RunSummary } from '../runStatistics';
@@ -27,7 +27,7 @@ export interface Origin {
 
 export interface RunInfo extends Labelled {
   readonly runId: string;
-  /** Start time in UTC, ISO 8601. */
+  /** Start time in UTC, ISO 8601, or the time of the import if the start is unknown. Show `knownStart` instead. */
   readonly startedAt: string;
   readonly experiment: Experiment;
   /**
@@ -51,6 +51,19 @@ export interface RunInfo extends Labelled {
 
 /** The facts about a run that are known without reading its results. */
 export type RunHead = Omit<RunInfo, 'summary' | 'damage'>;
+
+/** Returns the start of an imported run, which only its original id or that of its sweep can tell. */
+export function startOfImport({
+  runId,
+  sweepId = '',
+}: Omit<NonNullable<RunInfo['imported']>, 'fileName'>): string | null {
+  return startIn(runId.trim()) ?? startIn(sweepId);
+}
+
+/** Returns a run's start in UTC, ISO 8601. Null if it was imported from a file that does not say. */
+export function knownStart({ startedAt, imported }: Pick<RunInfo, 'startedAt' | 'imported'>): string | null {
+  return imported === null ? startedAt : startOfImport(imported);
+}
 
 export function hasUnknownSettings({ unknownSettings = [] }: Pick<RunInfo, 'unknownSettings'>): boolean {
   return unknownSettings.length > 0;

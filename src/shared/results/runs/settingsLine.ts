@@ -26,6 +26,7 @@ export function listedSettings({
   const known = {
     ...experiment,
     ...(unknownSettings.includes('outageMs') && { outageMs: null }),
+    ...(unknownSettings.includes('observeMs') && { observeMs: null }),
     ...(unknownSettings.includes('cluster.clientLoadPerSecond') && {
       cluster: { ...experiment.cluster, clientLoadPerSecond: 0 },
     }),
@@ -51,7 +52,7 @@ function settingsPhrases(
     ...(observeMs === null
       ? []
       : [`${failure && mayEndEarly(experiment) ? 'up to ' : ''}${observeMs} ms each`]),
-    `seed ${seed}`,
+    `seed ${unknownSettings.includes('seed') ? 'unknown' : seed}`,
   ];
 }
 
