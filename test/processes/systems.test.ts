@@ -103,7 +103,7 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
         expect(trial.electedMs).toBeGreaterThanOrEqual(trial.detectedMs!);
         expect(trial.recoveredMs).toBeGreaterThanOrEqual(trial.electedMs!);
         expect(trial.newLeader).not.toBe(trial.oldLeader);
-        expect(trial.newTerm).toBe(trial.oldTerm + trial.termsUsed!);
+        expect(trial.newTerm).toBe(trial.oldTerm! + trial.termsUsed!);
         expect(trial.clientDowntimeMs).toBeGreaterThan(trial.detectedMs! - trial.crashMs);
         const ofTrial = terms.filter((term) => Number(term['trial']) === trial.trial);
         expect(ofTrial).toHaveLength(trial.termsUsed!);

@@ -179,7 +179,7 @@ describe('a leader crash with a fault schedule', () => {
     const timeline = [...down, { atMs: 2000, action: { type: 'restart' as const, node: 2 } }];
     const { failedTerms } = summaryOf(simulated({ trials: 10, conditions: conditions(timeline) }));
     expect(failedTerms.noQuorum).toBeGreaterThan(30);
-    expect(failedTerms.lost + failedTerms.preempted).toBeLessThan(failedTerms.noQuorum / 5);
+    expect(failedTerms.lost! + failedTerms.preempted!).toBeLessThan(failedTerms.noQuorum / 5);
   });
 });
 

@@ -46,7 +46,7 @@ it('a sweep’s compact table has its axis, its results with their intervals, an
   });
 });
 
-it('a sweep’s compact table has at most 36 columns, and every setting that is not at its default', () => {
+it('a sweep’s compact table has at most 36 columns, and every setting that is not at its default', async () => {
   const examples = (id: keyof typeof SETTINGS) => expandValues(SETTINGS[id].example, SETTINGS[id].accepts);
   const sweeps = fc
     .tuple(fc.constantFrom('simulation', 'processes'), fc.shuffledSubarray(Object.values(SETTINGS)), fc.nat())
@@ -66,7 +66,7 @@ it('a sweep’s compact table has at most 36 columns, and every setting that is 
     })
     .filter((sweep) => sweep !== undefined);
   let shared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(sweeps, (sweep) => {
       const { cells, compact, full } = tablesOf(sweep);
       for (const [at, { other_settings: others = '', ...row }] of compact.entries()) {
