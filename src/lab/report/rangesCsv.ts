@@ -133,11 +133,14 @@ async function readSource(
     return { results: stored, damage };
   }
   const run = await loadRun(parent, id);
-  const { name, startedAt, experiment, summary, origin } = run;
+  const { name, startedAt, imported, experiment, summary, origin } = run;
   if (summary.trials === 0) throw refusal('it has no trials');
   if (hasUnknownSettings(run)) throw refusal('some of its settings are unknown. Use compare instead');
-  const result = { id, of: { runId: id }, name, startedAt, experiment, summary, parent, current: experiment };
-  return { results: [{ ...result, ...whereMeasured(here, origin) }], damage: damageInWords([run]) };
+  const result = { id, of: { runId: id }, name, startedAt, imported, experiment, summary };
+  return {
+    results: [{ ...result, ...whereMeasured(here, origin), parent, current: experiment }],
+    damage: damageInWords([run]),
+  };
 }
 
 /** Equal for the pools that compete for one verdict. */

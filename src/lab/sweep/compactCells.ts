@@ -1,5 +1,6 @@
 import { columnOf, VERSION_COLUMN, type CsvValue } from '../../shared/basics/csv';
 import { experimentSchema } from '../../shared/experiment/experiment';
+import { doubtOn } from '../../shared/predict/doubtfulTrials';
 import { headlinesOfKind, type Metric } from '../../shared/results/metrics';
 import { inOneField, SETTING_COLUMNS } from '../../shared/settings/columns';
 import { metricsOf } from '../../shared/sweep/readings';
@@ -25,12 +26,14 @@ export function formatCompactCells(file: SweepOfCells, cells: readonly CellRow[]
     ...cells.flatMap(({ experiment }) => headlinesOfKind(experiment.kind, metrics)).flatMap(withInterval),
     'recommended',
   ]);
-  const closing = [VERSION_COLUMN, SWEEP_COLUMN];
+  const closing = ['doubt', VERSION_COLUMN, SWEEP_COLUMN];
   const settings = statedColumns(cells).filter((name) => !leading.has(name));
   const room = MOST_COMPACT_COLUMNS - leading.size - closing.length;
   const shared = settings.length > room ? settings.splice(room - 1) : [];
-  const rows = rowsOfCells(file, cells).map((row) =>
-    new Map(row).set(OTHER_SETTINGS_COLUMN, inOneColumn(shared, row)),
+  const rows = rowsOfCells(file, cells).map((row, at) =>
+    new Map(row)
+      .set(OTHER_SETTINGS_COLUMN, inOneColumn(shared, row))
+      .set('doubt', (cells[at] && doubtOn({ ...cells[at], of: cells[at] })) ?? null),
   );
   return formatRows(
     [...leading, ...settings, ...(shared.length > 0 ? [OTHER_SETTINGS_COLUMN] : []), ...closing],

@@ -64,7 +64,7 @@ export interface RangeRow {
   readonly colour?: ColourName | undefined;
   /** The row's measured results, or null for a current, recommended or offered design that has no trials yet. */
   readonly measured:
-    | (Pick<Result, 'of' | 'name' | 'startedAt' | 'experiment'> & {
+    | (Pick<Result, 'of' | 'name' | 'startedAt' | 'imported' | 'experiment'> & {
         readonly unknownSettings?: readonly string[] | undefined;
         readonly summary: Figures;
         readonly parts: readonly Pick<Result, 'id' | 'of'>[];

@@ -14,6 +14,8 @@ export interface Result {
   readonly name: string;
   /** Start time in UTC, ISO 8601. */
   readonly startedAt: string;
+  /** Set for an imported run, whose `startedAt` may be the time of its import. */
+  readonly imported?: RunInfo['imported'];
   readonly experiment: Experiment;
   readonly summary: RunSummary;
   /** Name of the machine that measured the trials, or null if it was this machine. */

@@ -4,6 +4,7 @@ import { same } from '../basics/same';
 import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
 import { USUAL_GOALS, type Goals } from '../predict/goals';
+import { knownStart } from '../results/runs/run';
 import { winnersInCsv, winnersOf } from '../results/wins';
 import { SETTING_COLUMNS, settingFields, withSettingColumns, type Tested } from '../settings/columns';
 import { rowName, type RangeRow, type Standing } from './rangeRows';
@@ -71,7 +72,7 @@ const inAscii = (words: string): string => words.replaceAll('–', '-').replaceA
 
 function designColumns(row: RangeRow, tested: Tested, hasRecommended: boolean): Row {
   const { detail, isCurrent, isRecommended, isRunning, measured, standing } = row;
-  const { of, parts = [], name = null, startedAt = null, summary } = measured ?? {};
+  const { of, parts = [], name = null, summary } = measured ?? {};
   const { cluster } = tested.experiment;
   const { splitVoteRate, downtimeMs, downtimeIntervals } = summary ?? {};
   return {
@@ -98,7 +99,7 @@ function designColumns(row: RangeRow, tested: Tested, hasRecommended: boolean): 
     sweep_id: of && 'sweepId' in of ? of.sweepId : null,
     cell: of && 'cell' in of ? of.cell : null,
     name,
-    started_at: startedAt,
+    started_at: measured && knownStart({ imported: null, ...measured }),
     pooled_runs: parts.map(({ id }) => id.replaceAll(/[% ]/g, encodeURIComponent)).join(' '),
     ...predictedRow(row),
     ...settingsNamed(tested, 'node_timeouts'),

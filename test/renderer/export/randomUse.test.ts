@@ -76,7 +76,16 @@ function expectOwnFiles({ tables }: Model, { lab }: Real): void {
     const leading = ranges.size > 1 ? `${own}-${sizes[0]}` : `${sizes[0]}-${own}`;
     if (sizes.length > 1) expect(fileName).toMatch(new RegExp(`^ranges-(${sizes[0]}.*-vs-|by-nodes)`));
     else expect(fileName).toBe(`ranges-${leading}-latency-${cluster.latency.ms}-ms-load-2-s-fast.csv`);
-    expect(parse(text!, { columns: true, cast: true }), 'the rows of the file').toMatchObject(
+    const { measured, predicted = [] } = Object.groupBy(
+      parse(text!, { columns: true, cast: true }),
+      ({ source }) => source,
+    );
+    for (const { nodes, latency, election_timeout_max_ms: maxMs, pause_survived_ms: pauseMs } of predicted)
+      expect([latency, pauseMs], 'a predicted row').toEqual([
+        cluster.latency.ms,
+        markOf({ ...cluster, nodes, electionTimeoutMaxMs: maxMs }),
+      ]);
+    expect(measured, 'the measured rows of the file').toMatchObject(
       rows.map(({ nodes, maxMs, runs }) => {
         const mark = markOf({ ...cluster, nodes, electionTimeoutMaxMs: maxMs });
         return {

@@ -160,7 +160,7 @@ it.each([
   [
     'marks a measured verdict',
     [busy(plain), preVote],
-    /^150–300 ms with PreVote is best, but in doubt 150–300 ms, no PreVote: Late/,
+    /^150–300 ms with PreVote is best, but in doubt 150–300 ms without PreVote: Late/,
   ],
 ])('a run that the result card says to delete %s', async (_, runs, words) => {
   await live(runs);

@@ -53,7 +53,7 @@ const three = () => [
 ];
 
 describe('the table on Live', () => {
-  it('starts with the current and the recommended range, and nothing to export', async () => {
+  it('starts with the current and the recommended range, which can be exported', async () => {
     const { button } = await live([]);
     expect(table()).toEqual([
       expect.stringMatching(/^150–300 ms current \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| predicted$/),
@@ -63,7 +63,7 @@ describe('the table on Live', () => {
     expect(document.querySelector('[aria-label="Predicted and measured"]').textContent).toMatch(
       /pause survived ?75 ms/,
     );
-    expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
+    expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('false');
   });
 
   it('lists ranges of every minimum, but not of another network, and says which is best', async () => {
@@ -128,7 +128,10 @@ describe('the table on Live', () => {
     const [row, ...others] = lastCsv();
     expect([row, others]).toMatchObject([
       { label: '150-200 ms', pause_survived_ms: '75', fragile: 'true' },
-      [],
+      [
+        { source: 'predicted', current: 'true' },
+        { source: 'predicted', recommended: 'true' },
+      ],
     ]);
     expect(Number(row!['predicted_split_vote_rate'])).toBeCloseTo(0.38, 1);
     expect(Number(row!['bad_day_downtime_p99_ms'])).toBeGreaterThan(

@@ -15,6 +15,7 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useCurveStore } from './curveStore';
 import { useFailuresStore } from './failuresStore';
 import { liveNotePage, type Part } from './liveNote';
+import { useResultsStore } from './resultsStore';
 import type { TableRow } from './tableRows';
 import { useTableStore } from './tableStore';
 import { useViewsStore } from './viewsStore';
@@ -40,12 +41,18 @@ export function useLiveExports() {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const table = useTableStore();
+  const results = useResultsStore();
   const curve = useCurveStore();
   const views = useViewsStore();
   const failures = useFailuresStore();
   const saving = useSaving();
 
   const measured = computed(() => table.rows.flatMap((row) => row.measured ?? []));
+  /** Whether the table has figures, or will have. Until the stored runs arrive, a measured row would pass for predicted. */
+  const hasTable = computed(() => {
+    if (measured.value.length > 0) return true;
+    return !results.isLoading && table.rows.some(({ forecast }) => forecast?.usual ?? !table.isComplete);
+  });
   const clusterName = (setup: Setup): string => resultsInName([testedOnLive(setup)]);
 
   function saveTable(): void {
@@ -95,12 +102,7 @@ export function useLiveExports() {
   }
 
   return {
-    /** Whether the table has figures, or will have. */
-    hasTable: computed(
-      () =>
-        table.rows.some((row) => row.measured ?? row.forecast?.usual) ||
-        (table.rows.length > 0 && !table.isComplete),
-    ),
+    hasTable,
     measured,
     saveTable,
     saveNote,
