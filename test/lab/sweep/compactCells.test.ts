@@ -69,9 +69,10 @@ it('a sweep’s compact table has at most 36 columns, and every setting that is 
   await fc.assert(
     fc.property(sweeps, (sweep) => {
       const { cells, compact, full } = tablesOf(sweep);
-      for (const [at, { other_settings: others = '', ...row }] of compact.entries()) {
+      for (const [at, { other_settings: others = '', doubt, ...row }] of compact.entries()) {
         expect(Object.keys(compact[at]!).length).toBeLessThanOrEqual(36);
         expect(full[at]).toMatchObject(row);
+        expect(doubt).toBeDefined();
         expect(Object.keys(row)).toEqual(
           expect.arrayContaining(sweep.axes.map(({ parameter }) => columnOf(parameter))),
         );

@@ -85,7 +85,7 @@ function expectOwnFiles({ tables }: Model, { lab }: Real): void {
         cluster.latency.ms,
         markOf({ ...cluster, nodes, electionTimeoutMaxMs: maxMs }),
       ]);
-    expect(measured, 'the measured rows of the file').toMatchObject(
+    expect(measured, 'the rows of the file').toMatchObject(
       rows.map(({ nodes, maxMs, runs }) => {
         const mark = markOf({ ...cluster, nodes, electionTimeoutMaxMs: maxMs });
         return {
