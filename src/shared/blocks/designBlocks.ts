@@ -1,4 +1,12 @@
-import { count, duration, interval, percent, percentTick, threeDigits } from '../basics/format';
+import {
+  boundsInWords,
+  count,
+  duration,
+  interval,
+  percent,
+  percentTick,
+  threeDigits,
+} from '../basics/format';
 import { timeAxis } from '../figures/distribution';
 import type { Layer, Plot } from '../figures/plot';
 import { rowsFigure } from '../figures/rowsFigure';
@@ -45,8 +53,7 @@ function splitVotesOf({ measured, forecast }: RangeRow): Cell {
 function rowOf(row: RangeRow, rows: readonly RangeRow[]): Cell[] {
   const { measured, forecast, stability, doubt } = row;
   const { p50, p99 } = downtimesOf(row);
-  const { low = null, high = null } = measured?.summary.downtimeIntervals.p99 ?? {};
-  const bounds = high === null ? `at least ${duration(low)}` : `${duration(low)} to ${duration(high)}`;
+  const bounds = measured && p99 !== null && boundsInWords(measured.summary.downtimeIntervals.p99, duration);
   const merit = meritOf(row, rows);
   const tags = [
     merit,
@@ -66,7 +73,7 @@ function rowOf(row: RangeRow, rows: readonly RangeRow[]): Cell[] {
     measured === null ? 'predicted' : count(measured.summary.trials),
     splitVotesOf(row),
     duration(p50),
-    { text: duration(p99), detail: p99 === null || low === null ? '' : bounds },
+    { text: duration(p99), detail: bounds || '' },
     badDay ? (badDay.p99DowntimeMs === null ? 'fails' : duration(badDay.p99DowntimeMs)) : NOT_KNOWN,
     duration(stability?.survivesPauseMs ?? null),
   ];

@@ -6,7 +6,7 @@ import {
   systemSection,
   verdictBlocks,
 } from '../blocks/adviceBlocks';
-import { facts, figure, numbers, text, type Block, type Parts } from '../blocks/blocks';
+import { facts, figure, numbers, section, text, type Block, type Parts } from '../blocks/blocks';
 import { goalsInWords } from '../blocks/designBlocks';
 import { siteSections } from '../blocks/siteBlocks';
 import { tradeOffFigure } from '../figures/tradeOffFigure';
@@ -41,8 +41,6 @@ const TERMS = [
   ...['spurious election', 'pause survived', 'unstable', 'fragile', 'unproven', 'bad day', 'option'],
   ...['offered', 'contaminated', 'in doubt'],
 ];
-/** The height of each plot of a trade-off on the first page, px. */
-const FIRST_PLOTS_PX = 150;
 
 function noteTitle({ system, environment }: AdviceRequest): string {
   const nodes = plural(environment.nodes, 'node');
@@ -69,22 +67,23 @@ export function designNotePage(
   });
 }
 
-export const TRADE_OFF_CAPTION =
-  'Predicted spurious elections and p99 downtime by the minimum timeout, with the width and the heartbeat scaled alike.';
+/** The end of a trade-off's caption. */
+export const BY_TIMEOUT = 'by the minimum timeout, with the width and the heartbeat scaled alike.';
 
 /** Renders the Advisor's answer on another system. */
 export function systemNotePage(advice: SystemAdvice, tradeOff: TradeOff, origin: NoteOrigin): string {
   const { request, present, leaders } = advice;
   const settings = judgedSettings(advice);
   const verdict = verdictBlocks(advice);
-  const chart = tradeOffFigure(tradeOff, request);
-  const flat = { ...chart, height: FIRST_PLOTS_PX, beneath: { ...chart.beneath, height: FIRST_PLOTS_PX } };
+  const { beneath: downtime, ...spurious } = tradeOffFigure(tradeOff, request);
+  const hasCharts = tradeOff.line.length > 0;
   const blocks = [
     verdict.filter(({ kind }) => kind !== 'section'),
     advice.change.length > 0 && text(advice.why[0] ?? null),
     settingsTable(advice),
-    tradeOff.line.length > 0 && figure(flat, TRADE_OFF_CAPTION),
+    hasCharts && figure(downtime, `Predicted p99 downtime ${BY_TIMEOUT}`),
     verdict.filter(({ kind }) => kind === 'section'),
+    hasCharts && section('Stability', figure(spurious, `Predicted spurious elections ${BY_TIMEOUT}`)),
     settings.map(({ block }) => block),
     siteSections(leaders),
     assumptionSection(advice),

@@ -25,7 +25,7 @@ import { settingInWords } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../../shared/predict/tradeOff';
 import { withoutTraitsInWords } from '../../../shared/predict/unstatedTraits';
-import { designNotePage, TRADE_OFF_CAPTION, type NoteOrigin } from '../../../shared/report/designNote';
+import { BY_TIMEOUT, designNotePage, type NoteOrigin } from '../../../shared/report/designNote';
 import { dayInWords } from '../../../shared/report/reportPage';
 import type { Comparison } from '../../../shared/results/runs/comparison';
 import { sentences } from '../../../shared/verdict/reasonWords';
@@ -46,9 +46,6 @@ export interface LiveNote extends SettledTable {
   readonly comparison: Comparison | null;
 }
 
-/** The number of rows that fit on the first page, with the verdict and the chart. */
-const ROWS_ON_FIRST_PAGE = ROWS_IN_VIEW + 1;
-
 function blocksFor<Content extends object>(
   part: Part<Content>,
   blocks: (content: Content) => Block[],
@@ -60,7 +57,7 @@ function blocksFor<Content extends object>(
 export function liveNotePage(note: LiveNote, origin: NoteOrigin): string {
   const { evidence, rows, request } = note;
   const { current, ownRanges, goals } = evidence;
-  const inFront = note.ranked.slice(0, ROWS_ON_FIRST_PAGE);
+  const inFront = note.ranked.slice(0, ROWS_IN_VIEW);
   const front = rows.filter((row) => inFront.includes(row));
   const words = liveWords(evidence, note.judgement, rows);
   const { advised } = note.judgement;
@@ -124,7 +121,7 @@ function viewSections({ width, minimum, failures, evidence, colourAt }: LiveNote
           : [
               figure(
                 tradeOffFigure({ ...tradeOff, colourOf: colourAt }, request),
-                TRADE_OFF_CAPTION,
+                `Predicted spurious elections and p99 downtime ${BY_TIMEOUT}`,
                 'The recommended range is that of the prediction.',
               ),
             ],
