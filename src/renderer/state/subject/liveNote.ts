@@ -1,5 +1,5 @@
 import { asSentence, count, rangeInWords } from '../../../shared/basics/format';
-import { adviceEvidence, assumptionSection } from '../../../shared/blocks/adviceBlocks';
+import { adviceEvidence, assumptionSection, wholeAdvice } from '../../../shared/blocks/adviceBlocks';
 import {
   blocksOf,
   facts,
@@ -11,7 +11,6 @@ import {
   type Block,
 } from '../../../shared/blocks/blocks';
 import { designTable, doubtBlocks, downtimeByDesign } from '../../../shared/blocks/designBlocks';
-import { siteSections } from '../../../shared/blocks/siteBlocks';
 import { loadInFull } from '../../../shared/cluster/load';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { comparedFigure } from '../../../shared/figures/comparedFigure';
@@ -150,14 +149,11 @@ function predictionSections({ advice, evidence, judgement }: LiveNote): Block[] 
     );
   const { recommended } = evidence;
   const isAdvised = recommended !== null && sameDesign(recommended, judgement.advised ?? recommended);
-  return blocksOf(
-    isAdvised &&
-      section(
-        { text: 'The prediction', detail: `for ${settingInWords(timeoutsOf(recommended))}` },
-        'verdict' in advice ? siteSections(advice.leaders) : adviceEvidence(advice),
-      ),
-    assumptionSection(advice),
-  );
+  if (!isAdvised) return blocksOf(assumptionSection(advice));
+  const title = { text: 'The prediction', detail: `for ${settingInWords(timeoutsOf(recommended))}` };
+  return 'verdict' in advice
+    ? blocksOf(section(title, wholeAdvice(advice)))
+    : blocksOf(section(title, adviceEvidence(advice)), assumptionSection(advice));
 }
 
 function sourceOf(row: TableRow, rows: readonly TableRow[]) {

@@ -12,6 +12,7 @@ import { fileNameFor } from '../export/fileContent';
 import { useSaving } from '../export/saving';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
+import { useToastStore } from '../view/toastStore';
 import { useCurveStore } from './curveStore';
 import { useFailuresStore } from './failuresStore';
 import { liveNotePage, type Part } from './liveNote';
@@ -83,6 +84,9 @@ export function useLiveExports() {
       throw new Error(
         'The verdict was not calculated, because a measurement began. Export it again afterwards.',
       );
+    const isPartial = [width, minimum, ofFailures, advice].some((part) => 'whyNone' in part);
+    if (isPartial && (measurement.starting || measurement.running))
+      useToastStore().problem('The design note lacks some of its views, because a measurement began.');
     return liveNotePage(
       {
         ...settled,
