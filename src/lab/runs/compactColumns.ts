@@ -51,7 +51,11 @@ const SHOWN: readonly SettingId[] = [
 const SHOWN_NAMES = ['system', 'faults', ...SHOWN.map((id) => SETTINGS[id].column?.name)];
 export const COMPACT_SETTINGS = columnsBesides(LEADING).filter(({ name }) => SHOWN_NAMES.includes(name));
 
-export const COMPACT_LATER_VALUES = ['clientDowntimeMs', 'seed'] as const satisfies readonly TrialField[];
+/** Without the added delay, an import would lose the doubt on a range that is too narrow for its machine. */
+export const COMPACT_LATER_VALUES = [
+  'clientDowntimeMs',
+  'addedDelayMs',
+] as const satisfies readonly TrialField[];
 
 const LATER = [...COMPACT_LATER_VALUES.map(columnOf), OTHER_SETTINGS_COLUMN];
 

@@ -83,7 +83,9 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
 function contradictionOf({ experiment, thinned }: ExperimentCopy, file: TrialsFile): string | null {
   const { fields } = file;
   const first = file.first.trial;
-  const { cluster, seed, engine, kind } = experiment;
+  const { cluster, engine, kind } = experiment;
+  // The rows of a compact CSV have no seed.
+  const seed = first.seed === null ? null : experiment.seed;
   const crashMode = crashOf(experiment);
   const { latencyLabel } = experimentSetup(experiment);
   // Thinning can move the median of a histogram.

@@ -30,7 +30,7 @@ const DEFAULTS = valuesByPath(experimentSchema.parse({}));
 /** The sites are part of `latency`, and fast mode is a `crash_mode`. The column `faults` has only words. */
 const IN_COLUMNS = [
   ...SETTING_COLUMNS.filter(({ name }) => COMPACT_COLUMNS.includes(name)).map(({ path }) => path),
-  ...[SETTINGS.places.path, 'fast', 'seed'],
+  ...[SETTINGS.places.path, 'fast'],
 ].filter((path) => !FAULT_PATHS.includes(path));
 
 function valuesByPath(experiment: object): Map<string, unknown> {
@@ -51,7 +51,7 @@ export function otherSettingsField(run: RunSettings): string {
   const isNeeded = (path: string, value: unknown, json: string): boolean => {
     if (path === SETTINGS.durability.path) return value !== durabilityOf(experiment);
     if (IN_COLUMNS.includes(path)) return MEASURED_DELAY.test(json);
-    return path === 'trials' || !same(value, DEFAULTS.get(path) ?? null);
+    return path === 'trials' || path === 'seed' || !same(value, DEFAULTS.get(path) ?? null);
   };
   const pairs = [...valuesByPath({ ...experiment, name: givenName, concurrency })].flatMap(
     ([path, value]) => {

@@ -152,7 +152,9 @@ export function differencesFrom(base: Tested, result: Tested, omitted: readonly 
 /** The settings that `assumptionsInWords` has words for, and the method. */
 const ASSUMPTION_PATHS = [
   ...METHOD_PATHS,
-  ...[preVote, checkQuorum, SETTINGS.durability].map(({ path }) => path),
+  ...[preVote, checkQuorum, SETTINGS.durability, SETTINGS.transport, SETTINGS.blockingWrites].map(
+    ({ path }) => path,
+  ),
   ...NAMED.map(({ path }) => path).filter((path) => /^(environment|conditions)\./.test(path)),
 ];
 

@@ -1,5 +1,6 @@
 import { capitalised, inSeries, rangeInWords } from '../basics/format';
 import type { Metric } from '../results/metrics';
+import { verdictInWords } from '../verdict/verdictWords';
 import { sweepAssumptions } from './baseFacts';
 import { effectInWords, type SweepAnswer } from './effect';
 import { failureAnswer } from './failureAnswer';
@@ -10,6 +11,7 @@ import { axesAcross, labelOf, linesAlong, linesInWords } from './lines';
 import {
   caveatsOf,
   gapsInWords,
+  judgedLines,
   preferredCells,
   rangeAxis,
   whyNonePreferred,
@@ -102,11 +104,22 @@ function rangesInWords(sweep: Sweep, results: readonly (SweepCell | null)[], alo
     names.length <= (across.length > 1 ? 1 : MOST_RANGES)
       ? names.map((name) => name + where((range) => nameOf(range) === name)).join('; ')
       : `${[names[0], names.at(-1)].join(' up to ')}, depending on ${inSeries(across.map(labelOf))}. See the outlined cells`;
-  const doubts = [...new Set(preferred.flatMap(caveatsOf))].map((caveat) =>
+  const tied = judgedLines(sweep, results).flatMap(({ verdict }) =>
+    verdict.best.length > 1 && verdict.doubts.length === 0 ? [verdict] : [],
+  );
+  const [onlyTie] = lines.length === 1 ? tied.map((verdict) => verdictInWords(verdict)) : [];
+  const isTied = ({ cell }: PreferredCell): boolean => tied.some(({ winner }) => winner?.cell === cell);
+  const reason =
+    tied.length === 0
+      ? 'This is the best balance of p99 downtime and split votes among the ranges tried.'
+      : `No range tried has a clearly better balance of p99 downtime and split votes, but others tie${where(isTied)}.`;
+  // The words of a tie say whether more trials could decide it.
+  const open = onlyTie ? preferred.map((range) => ({ ...range, isCertain: true })) : preferred;
+  const doubts = [...new Set(open.flatMap(caveatsOf))].map((caveat) =>
     [where((range) => caveatsOf(range).includes(caveat)).trim(), `${caveat}.`].filter(Boolean).join(', '),
   );
   const why = [
-    'This is the best balance of p99 downtime and split votes among the ranges tried.',
+    onlyTie ? `${onlyTie.headline}. ${onlyTie.why}` : reason,
     ...doubts.map(capitalised),
     ...leftOutInWords(sweep, results),
     ...gapsInWords(sweep, results),

@@ -120,8 +120,9 @@ function reasonInWords({ reason, best, losers, subjects }: Verdict, context: Con
 
 /** Gives the first doubt in full, and names the other ranges that have one. */
 function doubtInWords([first, ...others]: readonly JudgedRange[], nameOf: Context['nameOf']): string {
+  const [name, doubt = ''] = [first ? nameOf(first) : '', first?.doubt];
   return sentences(
-    first && `${nameOf(first)}: ${first.doubt ?? ''}`,
+    doubt.startsWith(name) ? doubt : `${name}: ${doubt}`,
     others.length > 0 &&
       `${inSeries(others.map(nameOf))} ${others.length === 1 ? 'is' : 'are'} in doubt too.`,
   );

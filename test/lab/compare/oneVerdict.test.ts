@@ -20,6 +20,8 @@ import { poolsOf } from '../../../src/shared/pools/pool';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';
 import { USUAL_GOALS } from '../../../src/shared/predict/goals';
+import { sweepAnswer } from '../../../src/shared/sweep/answer';
+import { metricsOf } from '../../../src/shared/sweep/readings';
 import { experimentOfCell } from '../../../src/shared/sweep/grid';
 import { preferredCells, whyNonePreferred } from '../../../src/shared/sweep/preferredCells';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
@@ -134,12 +136,15 @@ it.each([
   const { words, rows } = await onLive(runs);
   expect(words.headline).toBe(headline);
   expect(comparison.ranges).toMatchObject({ headline: `${headline}.`, why: words.why });
+  const [sweep, cells] = await asSweep(runs);
+  if (/ties/.test(headline))
+    expect(sweepAnswer(sweep, cells, metricsOf(sweep)[0], true).why).toContain(headline);
   const maxOf = (id) => runs.find(({ runId }) => runId === id)?.experiment.cluster.electionTimeoutMaxMs;
   expect({
     live: maxOf(rows.find(({ isRecommended }) => isRecommended)?.id),
     compare: maxOf(comparison.ranges.recommended),
     csv: maxOf(csv.find(({ recommended }) => recommended === 'true')?.run_id),
-    sweep: preferredCells(...(await asSweep(runs)))[0]?.maxMs,
+    sweep: preferredCells(sweep, cells)[0]?.maxMs,
   }).toEqual({ live: maxMs, compare: maxMs, csv: maxMs, sweep: maxMs });
 });
 

@@ -12,11 +12,15 @@ import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
 import { runLine } from '../../../src/main/cli/printed/library';
 import { csvRows } from '../../../src/shared/basics/csv';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { doubtOn } from '../../../src/shared/predict/doubtfulTrials';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
 import { summaryAsText } from '../../../src/terminal/io/runSummary';
 import { folderForTest } from '../../folders';
 import { simulated } from '../simulation/experiments';
+import { trialWith } from '../trial/trials';
 import { importOne } from './importOne';
+import { storeRun } from './storeRun';
 
 const BY = { version: '1' };
 /** The number of columns in the compact CSV of 0.10.0. */
@@ -65,6 +69,13 @@ describe('an imported compact CSV', () => {
   it.each(EXPERIMENT_KINDS)('has the rate and the downtimes of its source: %s', async (kind) => {
     const source = await stored({ kind, trials: 12 }, { clientLoadPerSecond: 20 });
     expect(await resultsOf(await bring(await csvOf('compact', source)))).toEqual(await resultsOf(source));
+  });
+
+  it('keeps the machine’s added delay, on which a doubt can rest', async () => {
+    const trials = Array.from({ length: 30 }, (_, trial) => trialWith({ trial, addedDelayMs: 25 }));
+    const { runId } = await storeRun(folder, experimentSchema.parse({}), trials);
+    const imported = await loadRun(folder, await bring(await csvOf('compact', runId)));
+    expect(doubtOn(imported)).toMatch(/too narrow for this machine/);
   });
 
   it('keeps capped trials, with and without a split vote', async () => {

@@ -74,9 +74,19 @@ it('the design note says why a view is missing', async () => {
   expect(plain(await savedIn(open))).toContain('Not calculated. Ranges per node have no tuning curve.');
 });
 
+it('the design note calls unmeasured ranges per node unstable, as the screen does', async () => {
+  const nodeTimeouts = [1, 2].map((node) => ({ node, range: { minMs: 20, maxMs: 40 } }));
+  const open = await live({ settings: { ...FIRST_SETTINGS, heartbeatMs: 10, nodeTimeouts } });
+  const verdict = document.querySelector('.comparison .headline').textContent;
+  expect(verdict).toBe('Unstable ranges per node');
+  useExportStore().ofLive.note.save();
+  expect(plain(firstPageOf(await savedIn(open)))).toContain(verdict);
+});
+
 it('the design note has the doubt of the screen, and no best row', async () => {
   const busy = (run) => ({ ...run, summary: { ...run.summary, clean: 500 } });
   const open = await live({ runs: [storedRun(300, 58, 1000), storedRun(500, 12, 1000, 455)].map(busy) });
+  expect(document.querySelector('.comparison .primary').textContent).not.toMatch(/^Use/);
   useExportStore().ofLive.note.save();
   const first = firstPageOf(await savedIn(open));
   expect(plain(first)).toMatch(/150–500 ms is best, but in doubt\. .* 500 of 1\s?000 trials/);

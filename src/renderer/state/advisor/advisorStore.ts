@@ -82,6 +82,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
   /** Resolves to the whole answer for the form as it is at the time of the call. @throws Error if there is none */
   async function obtain(): Promise<{ readonly advice: SystemAdvice; readonly tradeOff: TradeOff }> {
     const question = request.value;
+    if (measure.running && !isAsked.value) throw new Error('Nothing is simulated during a measurement.');
     await (isAsked.value ? asking : ask());
     if (advice.value === null || tradeOff.value === null || !same(advice.value.request, question))
       throw new Error(problem.value ?? 'The calculation was stopped, or the inputs changed before it ended.');

@@ -141,7 +141,8 @@ export const useCurveStore = defineStore('curve', () => {
     const [own, along] = [current.value, axis.value];
     if (along === null || whyNoCurve.value !== null) throw new Error(whyNoCurve.value ?? '');
     const { evidence, judgement, colourAt } = await settling;
-    const { recommendation: advice } = evidence;
+    const { recommendation: advice, whyNone } = evidence;
+    if (whyNone !== null) throw new Error(whyNone);
     const design = advisedOnCurve(judgement.advised, setup.settings, advice);
     const marked = [setup.settings, advice?.settings ?? [], design ?? []].flat().map(timeoutsOf);
     const toMs = scaleEndMs(marked, lastEndMs);

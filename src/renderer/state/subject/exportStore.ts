@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
 import { plural } from '../../../shared/basics/format';
 import type { TrialsOf } from '../../../shared/contract/calls';
+import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { electionsTable } from '../../../shared/diagnosis/electionsCsv';
 import {
   poolExportKindSchema,
@@ -101,17 +102,18 @@ export const useExportStore = defineStore('export', () => {
   const trialsCsv = ref<TrialsCsv>('compact');
   usePreferencesStore().bind('trialsCsv', trialsCsv);
 
-  function ofRun(of: TrialsOf, parts: readonly TrialsOf[], files = OF_RUN): Export[] {
+  /** @param needsAll whether the compact CSV lacks the run's main result. Saving the full one is then no choice. */
+  function ofRun(of: TrialsOf, parts: readonly TrialsOf[], files = OF_RUN, needsAll = false): Export[] {
     return files.map(({ kind, ...described }) => {
       const pooled = poolExportKindSchema.safeParse(kind).data;
       const save = () => {
-        trialsCsv.value = trialsCsvSchema.safeParse(kind).data ?? trialsCsv.value;
+        if (!needsAll) trialsCsv.value = trialsCsvSchema.safeParse(kind).data ?? trialsCsv.value;
         if (parts.length < 2 || pooled === undefined) return saveRun(of, kind);
         return saveOffer((api) => api.exportPool({ parts, kind: pooled }));
       };
       const scope = pooled === undefined ? 'largest run only' : `all ${parts.length} runs`;
       const about = parts.length < 2 ? described.about : `${described.about}; ${scope}`;
-      return { ...described, about, save, isPrimary: kind === trialsCsv.value };
+      return { ...described, about, save, isPrimary: kind === (needsAll ? 'trials' : trialsCsv.value) };
     });
   }
 
@@ -137,8 +139,10 @@ export const useExportStore = defineStore('export', () => {
   const ofSubject = computed((): readonly Export[] => {
     const shown = subject.onScreen;
     switch (shown.type) {
-      case 'run':
-        return ofRun(shown.of, shown.parts ?? []);
+      case 'run': {
+        const { kind, failure } = shown.run.experiment;
+        return ofRun(shown.of, shown.parts ?? [], OF_RUN, !KIND_TRAITS[kind].elects || failure !== undefined);
+      }
       case 'selection': {
         const [first, second] = shown.parts;
         return first === undefined

@@ -12,7 +12,7 @@ import {
 } from '../../../shared/blocks/blocks';
 import { designTable, doubtBlocks, downtimeByDesign } from '../../../shared/blocks/designBlocks';
 import { loadInFull } from '../../../shared/cluster/load';
-import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { comparedFigure } from '../../../shared/figures/comparedFigure';
 import type { Chart } from '../../../shared/figures/plot';
 import { tradeOffFigure } from '../../../shared/figures/tradeOffFigure';
@@ -42,7 +42,7 @@ export interface LiveNote extends SettledTable {
   readonly failures: Part<{ readonly tables: readonly Block[] }>;
   readonly advice: Part<Advice | SystemAdvice>;
   /** The measured rows side by side, or null if fewer than two are runs. */
-  readonly comparison: Comparison | null;
+  readonly comparison: Part<Comparison> | null;
 }
 
 function blocksFor<Content extends object>(
@@ -83,10 +83,12 @@ export function liveNotePage(note: LiveNote, origin: NoteOrigin): string {
       doubtBlocks(rows),
       facts(rows.map((row) => sourceOf(row, rows))),
       note.comparison !== null &&
-        figure(
-          comparedFigure(note.comparison.runs),
-          'The fraction of trials that had recovered by each time, with a 95% band.',
-        ),
+        blocksFor(note.comparison, ({ runs }) => [
+          figure(
+            comparedFigure(runs),
+            'The fraction of trials that had recovered by each time, with a 95% band.',
+          ),
+        ]),
     ),
     predictionSections(note),
   ];
@@ -96,8 +98,9 @@ export function liveNotePage(note: LiveNote, origin: NoteOrigin): string {
 }
 
 function tableCaption({ rows, evidence }: LiveNote, shown: number): string {
+  const kind = KIND_TRAITS[evidence.kind].elects ? evidence.kind : 'leader-crash';
   return sentences(
-    `After ${KIND_WORDS[evidence.kind].trial[1]}, with no other fault.`,
+    `After ${KIND_WORDS[kind].trial[1]}, with no other fault.`,
     rows.some(({ measured }) => measured !== null) && 'Small figures are 95% confidence intervals.',
     'The bad day and the pause are always predicted.',
     shown < rows.length && `Measurements has all ${rows.length} designs.`,

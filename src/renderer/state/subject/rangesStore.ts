@@ -98,9 +98,9 @@ export const useRangesStore = defineStore('ranges', () => {
   });
   const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(questionOn(settings));
 
-  /** Resolves to a `stabilityOf` for the pools at the time of the call, once the lab has calculated them all. */
+  /** Resolves to a `stabilityOf` for the current design and the pools at the time of the call. */
   async function obtainStabilities(): Promise<typeof stabilityOf> {
-    const all = pools.value.map(designOf);
+    const all = [tuning.healthy.settings, ...pools.value.map(designOf)];
     const known = await Promise.all(all.map((settings) => stabilities.obtain(questionOn(settings))));
     return (settings) => known[all.findIndex((other) => sameDesign(other, settings))];
   }

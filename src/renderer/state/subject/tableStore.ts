@@ -141,10 +141,10 @@ export const useTableStore = defineStore('table', () => {
     const judgement = judge(evidence);
     const isRunning = (pool: Pool | null) => pool !== null && !evidence.pools.includes(pool);
     const offers = offersBeside(evidence.offers, evidence.recommendation, evidence.kind);
+    const { advised } = judgement;
+    const isSound = advised !== null && (await stabilityFor(advised))?.risk !== 'unstable';
     const colourOf = (design: ClusterSettings): ColourName =>
-      judgement.advised && sameDesign(design, judgement.advised)
-        ? RECOMMENDED_COLOUR
-        : (known.get(designKey(design)) ?? 'grey');
+      isSound && sameDesign(design, advised) ? RECOMMENDED_COLOUR : (known.get(designKey(design)) ?? 'grey');
     const settled = await Promise.all(
       tableRows({ current, pools, isRunning, offers, judgement }).map(async (row): Promise<TableRow> => {
         const { id, settings, measured, isRecommended } = row;

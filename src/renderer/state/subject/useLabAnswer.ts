@@ -89,9 +89,9 @@ export function useLabAnswer<Details, Answer>(
         ? ((await obtain(asked ?? question.value)) ?? null)
         : null,
     /** Like `obtain`, but throws an Error that says why there is no answer. */
-    demand: async (asked = question.value): Promise<Answer> => {
-      if (whyUnasked.value !== null) throw new Error(whyUnasked.value);
-      return await demand(asked);
+    demand: async (asked?: typeof question.value): Promise<Answer> => {
+      if (asked === undefined && whyUnasked.value !== null) throw new Error(whyUnasked.value);
+      return await demand(asked ?? question.value);
     },
     /** Reason why there is no answer; null if one exists or is pending. */
     whyNone: computed(() => whyUnasked.value ?? refusalOf(question.value)),

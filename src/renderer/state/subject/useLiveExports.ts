@@ -77,7 +77,7 @@ export function useLiveExports() {
       orWhyNone(views.tradeOff.demand()),
       orWhyNone(failures.obtainTables()),
       orWhyNone(views.whole.demand()),
-      compared && lab.lab().compareRuns(compared),
+      compared && orWhyNone(lab.lab().compareRuns(compared)),
     ]);
     const { recommendation, whyNone } = settled.evidence;
     if (recommendation === null && whyNone === null)

@@ -10,7 +10,7 @@ import type { Forecast } from '../../../shared/predict/forecast';
 import type { Goals } from '../../../shared/predict/goals';
 import type { Stability } from '../../../shared/predict/stability';
 import { verdictOn } from '../../../shared/results/target';
-import { judgedIn, type Verdict } from '../../../shared/verdict/verdict';
+import { judgedIn, trustedWinner, type Verdict } from '../../../shared/verdict/verdict';
 import { predictedRange, type LiveRecommendation } from './recommendation';
 
 /** The inputs of the Live screen's verdict: the settings, recommendation and trials of its cluster without faults. */
@@ -94,7 +94,7 @@ export function judge(evidence: Evidence): Judgement {
 
   const isPredicted = predictedStep === 'decideTarget' || (predictedStep === 'compare' && !isPending);
   const verdict = isPredicted || measured?.winner === undefined ? null : measured;
-  const advised = (verdict?.winner ?? overruling)?.settings ?? recommended;
+  const advised = ((verdict && trustedWinner(verdict)) ?? overruling)?.settings ?? recommended;
   const ownPool = poolOf(advised, compared);
   const own = judged.find(({ id }) => id === ownPool?.id);
   const others = judgedDesigns(
@@ -200,11 +200,12 @@ function stepByMeasurement(evidence: Evidence, known: Known): Step {
   const mayCompare = isOfferOpen(evidence, known) && evidence.isLeaderless !== true;
   if (!isCurrentMeasured(evidence, known)) return mayCompare ? 'compare' : 'measure';
   const id = poolOf(current, compared)?.id ?? '';
-  const { best = [], reason, winner } = measured ?? {};
+  const { best = [], reason } = measured ?? {};
+  const winner = measured && trustedWinner(measured);
   const mayDecide = reason?.kind === 'alike' || reason?.kind === 'undecided';
   if (mayDecide && best.some((tied) => tied.id === id) && tiedWith(evidence, measured).length > 0)
     return kind === 'leader-crash' ? 'measureMore' : 'measure';
-  if (winner !== undefined && winner.id !== id) return 'use';
+  if (winner && winner.id !== id) return 'use';
   return mayCompare ? 'compare' : 'export';
 }
 
