@@ -40,7 +40,7 @@ async function stored(designs) {
     const trials = Array.from({ length: 400 }, (_, trial) =>
       trialWith({
         trial,
-        downtimeMs: trial < 12 ? 400 + 10 * trial : fromMs + (trial % 100),
+        downtimeMs: trial < 12 ? 400 + 10 * trial : Number(fromMs) + (trial % 100),
         splitTerms: Number(trial < splits),
         clean: !isBusy || trial % 2 === 0,
       }),
@@ -139,11 +139,13 @@ it.each([
   const [sweep, cells] = await asSweep(runs);
   if (/ties/.test(headline))
     expect(sweepAnswer(sweep, cells, metricsOf(sweep)[0], true).why).toContain(headline);
-  const maxOf = (id) => runs.find(({ runId }) => runId === id)?.experiment.cluster.electionTimeoutMaxMs;
+  const maxima = new Map(
+    runs.map(({ runId, experiment }) => [runId, experiment.cluster.electionTimeoutMaxMs]),
+  );
   expect({
-    live: maxOf(rows.find(({ isRecommended }) => isRecommended)?.id),
-    compare: maxOf(comparison.ranges.recommended),
-    csv: maxOf(csv.find(({ recommended }) => recommended === 'true')?.run_id),
+    live: maxima.get(rows.find(({ isRecommended }) => isRecommended)?.id),
+    compare: maxima.get(comparison.ranges.recommended),
+    csv: maxima.get(csv.find(({ recommended }) => recommended === 'true')?.run_id),
     sweep: preferredCells(sweep, cells)[0]?.maxMs,
   }).toEqual({ live: maxMs, compare: maxMs, csv: maxMs, sweep: maxMs });
 });
