@@ -11,7 +11,7 @@ it('a menu item works from another screen, or is disabled', async () => {
   // Playwright intercepts file choosers only some time after the first listener is added, and a menu does not wait.
   window.page.on('filechooser', () => undefined);
   const enabled = (...ids) => expect.poll(() => Promise.all(ids.map((id) => window.isEnabledInMenu(id))));
-  await enabled('crashLeader', 'heal', 'export', 'back').toEqual([true, false, false, false]);
+  await enabled('crashLeader', 'heal', 'export', 'back').toEqual([true, false, true, false]);
 
   await window.set('to', 400);
   await window.field('to').press('End');

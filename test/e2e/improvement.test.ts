@@ -45,7 +45,8 @@ it('one click measures three designs and keeps the hardware, and a second saves 
   await window.verdict.getByText(/^Comparing 3 designs/).waitFor();
   expect(await curves()).toEqual(before);
   await window.field('Measuring').waitFor({ state: 'detached', timeout: COMPARE_PATIENCE_MS });
-  expect(await window.export('Export')).toMatchObject([
+  const rows = await window.export('Export');
+  expect(rows.filter((row) => row['source'] === 'measured')).toMatchObject([
     { label: '150-300 ms, 3 nodes', nodes: '3', pre_vote: 'false' },
     { label: '150-300 ms, 3 nodes, PreVote', nodes: '3', pre_vote: 'true' },
     { nodes: '5', pre_vote: 'false', best_measured: '', current: 'false' },

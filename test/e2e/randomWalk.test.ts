@@ -185,7 +185,7 @@ class Walk {
   /** Compares the current range's row, on screen and exported, with the large figure. */
   private async checkTable(runIds: readonly string[], rate: string): Promise<void> {
     expect(await this.rowOf(this.setup).locator('strong').first().innerText()).toBe(rate);
-    const table = await this.window.exportTable();
+    const table = (await this.window.exportTable()).filter((row) => row['source'] === 'measured');
     expect(table).toHaveLength(await this.window.ranges.count());
     const own = table.find((row) => row['pooled_runs']!.includes(runIds[0]!))!;
     expect(own['pooled_runs']!.split(' ').sort()).toEqual(runIds.toSorted());

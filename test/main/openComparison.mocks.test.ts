@@ -27,12 +27,11 @@ const range = {
 const PARTS = { createRun: () => expect.unreachable(), foldersOf: () => Promise.resolve([]) };
 
 it.each([
-  [false, range.settings],
-  [true, undefined],
-])('a winner is applied unless it is in doubt (%s)', async (isInDoubt, better) => {
+  [true, range.settings],
+  [false, undefined],
+])('a design is applied if it wins the contest (%s)', async (wins, better) => {
   vi.mocked(calculate).mockResolvedValue({ risk: null, isFragile: false });
-  vi.spyOn(RangeContest.prototype, 'winner', 'get').mockReturnValue(range as never);
-  vi.spyOn(RangeContest.prototype, 'isInDoubt', 'get').mockReturnValue(isInDoubt);
+  vi.spyOn(RangeContest.prototype, 'winner', 'get').mockReturnValue(wins ? (range as never) : undefined);
   const parts = { ...PARTS, predictions: new PendingPredictions() };
   const { compare } = await openComparison([range, range], { goals: USUAL_GOALS }, parts);
   expect(await compare({ cluster: {}, signal: new AbortController().signal })).toEqual({

@@ -1,7 +1,6 @@
-import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { beyondSetup, hasFaults, setupOf } from '../../shared/pools/setup';
-import { MAX_LOSS, type Timeouts } from '../../shared/predict/advice';
+import { isAdvisedOnLive, setupOf } from '../../shared/pools/setup';
+import type { Timeouts } from '../../shared/predict/advice';
 import { clusterQuestion } from '../../shared/predict/adviceInputs';
 import { describeCluster } from '../../shared/predict/description';
 import type { Goals } from '../../shared/predict/goals';
@@ -11,16 +10,6 @@ export interface Advised {
   readonly timeouts: Timeouts;
   /** The predicted median downtime. */
   readonly p50Ms: number | null;
-}
-
-/** Whether Live shows trials like these, and recommends a range for their built-in nodes. */
-export function isAdvisedOnLive(experiment: Experiment): boolean {
-  const setup = setupOf(experiment);
-  const { settings, system } = setup;
-  const isOnLive =
-    experiment.engine === 'processes' && !hasFaults(setup) && beyondSetup(experiment).length === 0;
-  const hasAdvice = settings.nodes >= 3 && !hasNodeTimeouts(settings) && settings.loss <= MAX_LOSS;
-  return isOnLive && system === undefined && hasAdvice;
 }
 
 /** Returns the range that Live recommends in place of an experiment's, which settles a tie; null if it has none. */

@@ -3,6 +3,7 @@ import { canonical, same } from '../../shared/basics/same';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { statementOf } from '../../shared/experiment/liveSettings';
+import { isAdvisedOnLive } from '../../shared/pools/setup';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../shared/predict/advice';
 import { describeExperiment } from '../../shared/predict/description';
 import { gridSize } from '../../shared/sweep/grid';
@@ -10,7 +11,7 @@ import { rangeAxis } from '../../shared/sweep/preferredCells';
 import type { Sweep } from '../../shared/sweep/sweep';
 import type { SweepCell } from '../../shared/sweep/sweepData';
 import { measuredStallsPerDay } from '../predict/spurious/stallModel';
-import { isAdvisedOnLive, type Advised } from '../predict/advisedOnLive';
+import type { Advised } from '../predict/advisedOnLive';
 import type { CellPrediction } from '../predict/forecast';
 import { calculate } from '../predict/predict';
 

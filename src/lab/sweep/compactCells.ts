@@ -3,6 +3,7 @@ import { experimentSchema } from '../../shared/experiment/experiment';
 import { doubtOn } from '../../shared/predict/doubtfulTrials';
 import { headlinesOfKind, type Metric } from '../../shared/results/metrics';
 import { inOneField, SETTING_COLUMNS } from '../../shared/settings/columns';
+import { hasFailures } from '../../shared/sweep/grid';
 import { metricsOf } from '../../shared/sweep/readings';
 import { COMPACT_COLUMNS, MOST_COMPACT_COLUMNS } from '../runs/compactColumns';
 import { OTHER_SETTINGS_COLUMN, SWEEP_COLUMN } from '../runs/settingColumns';
@@ -23,6 +24,7 @@ export function formatCompactCells(file: SweepOfCells, cells: readonly CellRow[]
     'cell',
     ...sweep.axes.map(({ parameter }) => columnOf(parameter)),
     ...['state', 'trials', 'clean'],
+    ...(hasFailures(sweep) ? ['availability'] : []),
     ...cells.flatMap(({ experiment }) => headlinesOfKind(experiment.kind, metrics)).flatMap(withInterval),
     'recommended',
   ]);

@@ -9,10 +9,10 @@ import type {
   SweepCell,
   SweepCellRequest,
   SweepData,
-  SweepExportRequest,
   RelabelSweep,
   SweepInfo,
 } from '../../shared/sweep/sweepData';
+import type { SweepExportRequest } from '../../shared/sweep/sweepExport';
 import { experimentOfCell, gridSize, valuesOf } from '../../shared/sweep/grid';
 import { definitionOf } from '../../shared/sweep/sweep';
 import { originOf } from '../runs/runFiles';

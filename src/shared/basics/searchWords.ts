@@ -17,10 +17,10 @@ export function folded(text: string): string {
     .replaceAll(/[‐‑–—−]/g, '-');
 }
 
-/** Returns the words of a question as they are `folded`, without the punctuation around them, unless that is all it has. */
+/** Returns the words of a question as they are `folded`, without quotes or a sentence's punctuation, unless that is all. */
 export function questionWords(query: string): string[] {
   const typed = folded(query).split(/\s+/).filter(Boolean);
-  const bare = typed.map((word) => word.replaceAll(/^["'`‚“”„«»¿¡([]+|["'`“”«»?？!.,;:…)\]]+$/g, ''));
+  const bare = typed.map((word) => word.replaceAll(/^["'`‚“”„«»¿¡]+|["'`“”«»?？!.,;:…]+$/g, ''));
   return bare.some(Boolean) ? bare.filter(Boolean) : typed;
 }
 

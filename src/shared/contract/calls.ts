@@ -53,11 +53,11 @@ import { scenarioChoiceSchema, stepCountSchema, type ScenarioList } from '../sce
 import {
   relabelSweepSchema,
   sweepCellRequestSchema,
-  sweepExportRequestSchema,
   sweepIdSchema,
   type SweepData,
   type SweepInfo,
 } from '../sweep/sweepData';
+import { sweepExportRequestSchema } from '../sweep/sweepExport';
 import { sweepSchema } from '../sweep/sweep';
 import { chunkSchema, diagnosisRequestSchema, type ReadingStep } from './diagnosing';
 import { forecastRequestSchema, type Forecast } from '../predict/forecast';

@@ -1,5 +1,6 @@
 import { cached } from '../basics/cache';
 import { machineSettingsOf } from '../cluster/machineSettings';
+import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { ClusterSettings } from '../cluster/settings';
 import { statedTraits } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
@@ -8,7 +9,7 @@ import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { asExperimentFields, simulationOf, statementOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
-import { timeoutsOf, withTimeouts } from '../predict/advice';
+import { MAX_LOSS, timeoutsOf, withTimeouts } from '../predict/advice';
 import { OF_TRIALS, predictionBeside, type Tested } from '../settings/columns';
 import { nonDefaults } from '../settings/describe';
 import { JUDGED_PATHS, SETTINGS } from '../settings/settings';
@@ -95,4 +96,14 @@ export function hasFaults({ own }: Setup): boolean {
 /** Whether two setups are equal except for the election timeout range and the heartbeat interval. */
 export function sameButTimeouts(a: Setup, b: Setup): boolean {
   return sameSetup({ ...a, settings: withTimeouts(a.settings, timeoutsOf(b.settings)) }, b);
+}
+
+/** Whether Live shows trials like these, and recommends a range for their built-in nodes. */
+export function isAdvisedOnLive(experiment: Experiment): boolean {
+  const setup = setupOf(experiment);
+  const { settings, system } = setup;
+  const isOnLive =
+    experiment.engine === 'processes' && !hasFaults(setup) && beyondSetup(experiment).length === 0;
+  const hasAdvice = settings.nodes >= 3 && !hasNodeTimeouts(settings) && settings.loss <= MAX_LOSS;
+  return isOnLive && system === undefined && hasAdvice;
 }

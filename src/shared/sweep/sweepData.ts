@@ -5,7 +5,6 @@ import type { RunSummary } from '../results/runStatistics';
 import { labelChangeSchema, type Labelled } from '../results/labels';
 import type { Origin } from '../results/runs/run';
 import type { SweepMachine } from './machines';
-import { presentationSchema } from './presentation';
 import type { Sweep } from './sweep';
 
 /** The state of a sweep cell. `failed` means that it cannot run trials (see `problem`); other cells continue. */
@@ -82,18 +81,3 @@ export type RelabelSweep = z.infer<typeof relabelSweepSchema>;
 
 export const sweepCellRequestSchema = z.strictObject({ sweepId: sweepIdSchema, cell: z.int().min(0) });
 export type SweepCellRequest = z.infer<typeof sweepCellRequestSchema>;
-
-/**
- * Export formats of a sweep: `cells` (CSV, one row per cell), `compact` (its main columns), `trials` (CSV of all
- * trials), `sweep` (the definition file, to repeat it) and `report` (an HTML page).
- */
-export const sweepExportKindSchema = z.enum(['cells', 'compact', 'trials', 'sweep', 'report']);
-export type SweepExportKind = z.infer<typeof sweepExportKindSchema>;
-
-export const sweepExportRequestSchema = z.strictObject({
-  sweepId: sweepIdSchema,
-  kind: sweepExportKindSchema,
-  /** A report's metric, thresholds and chart layout. Defaults to that of `present`. */
-  arrangement: presentationSchema.optional(),
-});
-export type SweepExportRequest = z.infer<typeof sweepExportRequestSchema>;

@@ -30,12 +30,12 @@ const create = (engine: string) =>
     '1.2.3',
   );
 
-it('a sweep on real nodes predicts all its cells before it starts a node', async () => {
+it('a sweep on real nodes predicts all its cells, and one recommendation, before it starts a node', async () => {
   const fork = () => {
     throw new Error(`forked after ${vi.mocked(calculate).mock.settledResults.length} predictions`);
   };
   await expect(runSweep(await create('processes'), { spawner: { fork }, signal })).rejects.toThrow(
-    'forked after 3 predictions',
+    'forked after 4 predictions',
   );
 });
 
@@ -46,7 +46,7 @@ it('a stop ends the predictions of a sweep on real nodes', async () => {
     return Promise.resolve({ spuriousPerDay: 7, stability });
   });
   await runSweep(log, { spawner: { fork: () => expect.unreachable() }, signal: stop.signal });
-  expect(calculate).toHaveBeenCalledOnce();
+  expect(vi.mocked(calculate).mock.calls.map(([name]) => name)).toEqual(['cellPrediction', 'advisedOnLive']);
   expect(log.progress.state).toBe('stopped');
 });
 

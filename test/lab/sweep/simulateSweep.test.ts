@@ -18,7 +18,7 @@ import { runSweep } from '../../../src/lab/sweep/runSweep';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { deleteSweep, restoreSweep } from '../../../src/lab/sweep/library';
 import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
-import { sweepExportKindSchema, type SweepExportKind } from '../../../src/shared/sweep/sweepData';
+import { sweepExportKindSchema, type SweepExportKind } from '../../../src/shared/sweep/sweepExport';
 import { requireWellFormed } from '../../markup';
 import { folderForTest } from '../../folders';
 import { sweepAnswer } from '../../../src/shared/sweep/answer';

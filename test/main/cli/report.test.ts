@@ -214,7 +214,7 @@ describe('raft-lab report --csv ranges', () => {
       ['15', '150-160 ms, latency 15 ms', '1', 'false'],
       ['15', '150-300 ms, latency 15 ms', '3', 'true'],
     ]);
-    expect(err).toMatch(/^The rows form 2 groups that differ in more than their timeouts\./);
+    expect(err).toMatch(/^The rows form 2 groups that differ in their hardware or conditions\./);
   });
 
   it.each([

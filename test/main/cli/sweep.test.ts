@@ -75,6 +75,7 @@ it('a sweep over ranges marks the recommended one in its table, its lines and it
     summary: {
       ...empty,
       trials: 1000,
+      clean: 1000,
       splitVoteRate: wilson([59, 12, 2][cell], 1000),
       downtimeMs: { ...empty.downtimeMs, p99 },
     },

@@ -87,7 +87,7 @@ it.each([
   ['“split vote”', 'split vote'],
   ['‘split vote’', 'split vote'],
   ['What is PreVote?', 'what is prevote'],
-  ['¿PreVote, (CheckQuorum) ?!', 'prevote checkquorum'],
+  ['¿PreVote, CheckQuorum ?!', 'prevote checkquorum'],
   ['`--json`.', '--json'],
   ['Live’s table', "Live's table"],
   ['150-300', '150–300'],

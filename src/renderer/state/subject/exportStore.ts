@@ -11,7 +11,7 @@ import {
   type TrialsCsv,
 } from '../../../shared/results/export';
 import { resultsInName } from '../../../shared/results/exportName';
-import type { SweepExportKind } from '../../../shared/sweep/sweepData';
+import type { SweepExportKind } from '../../../shared/sweep/sweepExport';
 import { useAdvisorStore } from '../advisor/advisorStore';
 import { useLabStore } from '../cluster/labStore';
 import { useWatchStore } from '../diagnosis/watchStore';
