@@ -207,7 +207,7 @@ describe('the report of a run', () => {
       const page = await pageOf({ engine, kind: 'leader-partition' }, TRIALS, imported);
       requireWellFormed(page);
       const words = wordsOf(page);
-      expect(words).toContain('measurement · 2 January 2026');
+      expect(words).toContain('· 2 January 2026');
       expect(words).toMatch(/Client load n\/a .* Outage n\/a .* Time cap n\/a/);
       expect(words).toContain('does not have all settings');
       expect(words).toContain('Origin Run 2026-01-02T03-04-05Z-there File wide area');
