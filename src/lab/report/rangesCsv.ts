@@ -12,13 +12,7 @@ import { tableKey } from '../../shared/pools/designVerdict';
 import type { JudgedDesign } from '../../shared/pools/hardwareWords';
 import { taskOf } from '../../shared/pools/method';
 import { contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
-import {
-  comparablePools,
-  judgedRange,
-  marksIn,
-  rangeRows,
-  type RangeRow,
-} from '../../shared/pools/rangeRows';
+import { comparablePools, judgedRange, marksIn, rangeRows } from '../../shared/pools/rangeRows';
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
 import { beyondSetup } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
@@ -29,6 +23,7 @@ import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs
 import { SETTINGS } from '../../shared/settings/settings';
 import { whyUnused } from '../../shared/settings/unused';
 import { competingCells } from '../../shared/sweep/preferredCells';
+import type { Verdict } from '../../shared/verdict/verdict';
 import { storedVerdict } from '../compare/storedVerdict';
 import { forecastOf, risksIn, sampleForEachOf } from '../predict/forecast';
 import type { SampleSize } from '../predict/failovers/sampleSize';
@@ -79,29 +74,37 @@ export async function rangesCsv(
     SETTINGS.heartbeat.path,
     ...METHOD_PATHS,
   ]);
-  const groups: RangeRow[][] = [];
-  for (const rivals of Map.groupBy(pools, groupKey).values()) {
-    const verdict = await verdictOn(comparablePools(rivals), given, size);
-    groups.push(
-      rangeRows(rivals).map(({ measured, ...row }) => ({
-        ...row,
-        ...marksIn(verdict, row.id),
-        differences: measured ? (labels[pools.indexOf(measured)] ?? []) : [],
-        measured,
-        stability: measured ? stabilityIn(measured.experiment) : undefined,
-        forecast: measured ? forecastOf(measured.experiment, size) : undefined,
-      })),
-    );
-  }
-  const { columns, rows } = rangesTable(groups.flat());
+  const verdicts = new Map<string, Verdict | null>();
+  for (const [key, rivals] of Map.groupBy(pools, groupKey))
+    verdicts.set(key, await verdictOn(comparablePools(rivals), given, size));
+  // The ranges of one tuning curve stand together, and the newest curve comes first.
+  const curves = Map.groupBy(pools, (pool) => {
+    const { preVote, checkQuorum } = pool.experiment.cluster;
+    return [groupKey(pool), preVote, checkQuorum].join();
+  });
+  const ranges = [...curves.values()].flatMap((curve) => rangeRows(curve));
+  const { columns, rows } = rangesTable(
+    ranges.flatMap(({ measured, ...row }) =>
+      measured === null
+        ? []
+        : {
+            ...row,
+            ...marksIn(verdicts.get(groupKey(measured)) ?? null, row.id),
+            differences: labels[pools.indexOf(measured)] ?? [],
+            measured,
+            stability: stabilityIn(measured.experiment),
+            forecast: forecastOf(measured.experiment, size),
+          },
+    ),
+  );
   return {
     content: versionedCsv([columns, ...rows], version),
     warnings: [
       ...read.flatMap(({ damage }) => damage),
       ...pools.flatMap(uncountedInWords),
-      ...(groups.length > 1
+      ...(verdicts.size > 1
         ? [
-            `The rows form ${groups.length} groups that differ in their hardware or conditions. best_measured applies within a group.`,
+            `The rows form ${verdicts.size} groups that differ in their hardware or conditions. best_measured applies within a group.`,
           ]
         : []),
     ],

@@ -166,7 +166,7 @@ it('a doubt is in every file, and no row is best', async () => {
 
 it('ranges.csv judges designs with other switches together, as Live does', async () => {
   const { csv, comparison } = await stored([usual, { maxMs: 300, splits: 2, preVote: true }]);
-  expect(csv.map(({ run_id, recommended }) => [run_id, recommended])).toEqual(
+  expect(csv.map(({ run_id, recommended }) => [run_id, recommended]).toReversed()).toEqual(
     comparison.runs.map(({ runId }) => [runId, String(runId === comparison.ranges.recommended)]),
   );
 });
