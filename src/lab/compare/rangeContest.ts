@@ -158,7 +158,7 @@ export class RangeContest {
         return winnersAmong(lost.to).some((winner) =>
           hasLongerP99(downtimesOf(loser), downtimesOf(winner), tests),
         );
-      // These losses need no further test: they rest mainly on predictions, or on the sequential test of a split-vote goal.
+      // A loss for stability or a goal needs no further test: it rests on predictions, or on the goal's own sequential test.
       case 'unstable':
       case 'unproven':
       case 'goal':

@@ -1,6 +1,7 @@
 import type { Counts, Proportion } from '../../shared/basics/estimates';
 import { extremesOf } from '../../shared/basics/proportion';
 import { ascending, innerQuantile, quantileInterval } from '../../shared/basics/quantile';
+import { gapBetween } from '../../shared/predict/measuredRanges';
 import type { Estimate } from '../../shared/results/runs/comparison';
 
 /** Samples in ascending order, plus the number of right-censored samples, known only to exceed all of them. */
@@ -63,10 +64,11 @@ export function quantileEstimate(
 
 function differenceOf(a: Estimate, b: Estimate): Estimate {
   if (a.value === null || b.value === null) return { value: null, low: null, high: null };
-  const value = a.value - b.value;
-  return {
+  const bounded = (value: number, { low, high }: Estimate) => ({
     value,
-    low: a.low === null || b.high === null ? null : value - Math.hypot(a.value - a.low, b.high - b.value),
-    high: a.high === null || b.low === null ? null : value + Math.hypot(a.high - a.value, b.value - b.low),
-  };
+    low: low ?? -Infinity,
+    high: high ?? Infinity,
+  });
+  const { value, low, high } = gapBetween(bounded(a.value, a), bounded(b.value, b));
+  return { value, low: low === -Infinity ? null : low, high: high === Infinity ? null : high };
 }

@@ -179,7 +179,7 @@ export function splitVoteOf(trial: Pick<Row, 'kind'> & Votes): number | null {
   return KIND_TRAITS[trial.kind].elects ? Number(hasSplitVote(trial)) : null;
 }
 
-/** What a trial says of its split votes: their number, or only whether there was one. */
+/** A trial's split votes: their number or, from a compact CSV, only whether there was one. */
 export type Votes =
   | Pick<Row, 'splitTerms'>
   | Pick<z.infer<typeof compactRecordSchema>, 'splitTerms' | 'splitVote'>;

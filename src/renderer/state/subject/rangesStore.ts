@@ -101,7 +101,7 @@ export const useRangesStore = defineStore('ranges', () => {
   /** Resolves to a `stabilityOf` for the current design and the pools at the time of the call. */
   async function obtainStabilities(): Promise<typeof stabilityOf> {
     const all = [tuning.healthy.settings, ...pools.value.map(designOf)];
-    const known = await Promise.all(all.map((settings) => stabilities.obtain(questionOn(settings))));
+    const known = await Promise.all(all.map(stabilityObtainer()));
     return (settings) => known[all.findIndex((other) => sameDesign(other, settings))];
   }
 
