@@ -5,6 +5,7 @@ import type { ClusterSettings } from '../cluster/settings';
 import { statedTraits } from '../cluster/traits';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { sitesOf } from '../delays/places';
+import { predictedWrite } from '../experiment/chargedWrites';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { asExperimentFields, simulationOf, statementOf } from '../experiment/liveSettings';
@@ -42,7 +43,8 @@ export function experimentOf({ settings, system, own }: Setup): Experiment {
 /** Returns the experiment that the prediction for a setup stands for, with the stated or the assumed write time. */
 export function predictedExperimentOf(setup: Setup): Experiment {
   if (setup.system === undefined) return simulationOf(setup.settings, setup.own);
-  return { ...experimentOf(setup), engine: 'simulation' };
+  const persist = predictedWrite({ ...setup.settings, system: setup.system });
+  return { ...experimentOf({ ...setup, settings: { ...setup.settings, persist } }), engine: 'simulation' };
 }
 
 /** Returns the settings behind what happened on the live cluster outside any measurement. */

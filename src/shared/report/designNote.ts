@@ -12,7 +12,9 @@ import { siteSections } from '../blocks/siteBlocks';
 import { tradeOffFigure } from '../figures/tradeOffFigure';
 import type { AdviceRequest } from '../predict/advice';
 import { systemFigures } from '../predict/adviceFigures';
+import { ENVIRONMENT_INPUTS } from '../predict/evidence';
 import { goalsOf } from '../predict/goals';
+import { basisOf } from '../predict/inputSources';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { TradeOff } from '../predict/tradeOff';
 import { SYSTEMS } from '../systems';
@@ -57,6 +59,7 @@ export function designNotePage(
     blocks: [
       facts([
         ['Cluster', [environmentInWords(request), ...more].join(' · ')],
+        ['Inputs', basisOf(request, ENVIRONMENT_INPUTS)],
         ['Current setting', current],
         ['Goals', goalsInWords(goalsOf(request))],
       ]),

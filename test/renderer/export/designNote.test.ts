@@ -5,6 +5,9 @@ import { useExportStore } from '../../../src/renderer/state/subject/exportStore'
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
 import { useViewStore } from '../../../src/renderer/state/view/viewStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
+import { NO_FAULTS, testedByPrediction } from '../../../src/shared/pools/setup';
+import { describeCluster } from '../../../src/shared/predict/description';
 import { requireWellFormed } from '../../markup';
 import { storedRun } from '../subject/storedRun';
 import { oneWindow, settle } from '../support';
@@ -64,6 +67,29 @@ it('the design note has the verdict of the screen, for the settings at the click
   expect(plain(first)).toContain(verdict);
   expect(plain(page)).toMatch(
     /How wide should .* How fast can .* Are PreVote .* leader-deaf stuck .* Glossary/,
+  );
+});
+
+it.each([
+  ['its assumed inputs', {}, [], /Inputs .*assumed .*disk/],
+  ['a site that holds the majority', { places: parsePlaces('us-east+london') }, [], /us-east[^.]* majority/],
+  [
+    'a run that is worse than predicted',
+    {},
+    [storedRun(300, 300, 1000)],
+    /150–300 ms: Real nodes split more votes/,
+  ],
+  ['a run that is too short', {}, [storedRun(300, 1, 30, null)], /A verdict on 150–300 ms needs 100 trials/],
+])('the first page of the design note names %s', async (_, settings, runs, words) => {
+  const open = await live({ settings: { ...FIRST_SETTINGS, ...settings }, runs });
+  useExportStore().ofLive.note.save();
+  expect(plain(firstPageOf(await savedIn(open)))).toMatch(words);
+});
+
+it('a predicted row of another system has the write time that its prediction assumes', () => {
+  const { experiment } = testedByPrediction({ settings: FIRST_SETTINGS, system: 'etcd', own: NO_FAULTS });
+  expect(experiment.environment.persist).toEqual(
+    describeCluster({ ...FIRST_SETTINGS, system: 'etcd' }).persist,
   );
 });
 

@@ -12,6 +12,7 @@ import {
 } from '../../../shared/blocks/blocks';
 import { designTable, doubtBlocks, downtimeByDesign } from '../../../shared/blocks/designBlocks';
 import { loadInFull } from '../../../shared/cluster/load';
+import { siteLossWarning } from '../../../shared/delays/siteLoss';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { comparedFigure } from '../../../shared/figures/comparedFigure';
 import type { Chart } from '../../../shared/figures/plot';
@@ -21,6 +22,7 @@ import { wayOf } from '../../../shared/pools/pool';
 import { rowNameAmong } from '../../../shared/pools/rangeRows';
 import { timeoutsOf, type Advice, type AdviceRequest } from '../../../shared/predict/advice';
 import { settingInWords } from '../../../shared/predict/adviceFigures';
+import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../../shared/predict/tradeOff';
 import { withoutTraitsInWords } from '../../../shared/predict/unstatedTraits';
@@ -28,7 +30,8 @@ import { BY_TIMEOUT, designNotePage, type NoteOrigin } from '../../../shared/rep
 import { dayInWords } from '../../../shared/report/reportPage';
 import type { Comparison } from '../../../shared/results/runs/comparison';
 import { sentences } from '../../../shared/verdict/reasonWords';
-import { liveWords } from './liveWords';
+import { doubtsOn } from './doubts';
+import { liveWords, tooFewInWords } from './liveWords';
 import { ROWS_IN_VIEW, type TableRow } from './tableRows';
 import type { SettledTable } from './tableStore';
 
@@ -67,14 +70,15 @@ export function liveNotePage(note: LiveNote, origin: NoteOrigin): string {
   const blocks = [
     lead({ text: `${headline}.`, tone: isInDoubt ? 'warn' : 'strong' }),
     text(sentences(why, onTraits ?? '')),
-    text(words.warnings, 'warn'),
+    text(sentences(...words.warnings, ...limitsOf(note)), 'warn'),
     designTable(front, rows, tableCaption(note, front.length)),
     downtimeByDesign(front, rows, goals.p99DowntimeMs),
     section('The reason for this advice', text(words.note)),
     evidence.recommended !== null &&
       section(
         { text: 'What else would help', detail: `predicted, against ${rangeInWords(evidence.recommended)}` },
-        list(rows.flatMap(({ offer }) => offer ?? [])),
+        // The trials of an offer overrule its prediction.
+        list(rows.flatMap(({ offer, measured }) => (measured === null ? (offer ?? []) : []))),
       ),
     viewSections(note),
     section(
@@ -95,6 +99,19 @@ export function liveNotePage(note: LiveNote, origin: NoteOrigin): string {
   const setting = [settingInWords(timeoutsOf(current)), ownRanges].filter(Boolean).join(', with ');
   const more = [`load ${loadInFull(current)}`];
   return designNotePage({ request, current: setting, more, blocks }, origin);
+}
+
+/** Returns the warnings that the screen shows in other cards than the verdict's, or below its table. */
+function limitsOf({ evidence, rows, advice }: LiveNote): string[] {
+  const { pool, predicted } = evidence.shown;
+  const row = rows.find(({ id }) => id === pool?.id);
+  const shortfall = pool && row && row.doubt === undefined && doubtsOn(pool, predicted)[0]?.text;
+  return [
+    siteLossWarning(evidence.current) ?? '',
+    tooFewInWords(rows),
+    shortfall ? `${rowNameAmong(rows, row)}: ${shortfall}` : '',
+    ...('recommended' in advice ? caveatsInWords(advice.caveats, advice.recommended) : []),
+  ];
 }
 
 function tableCaption({ rows, evidence }: LiveNote, shown: number): string {

@@ -53,6 +53,7 @@ export interface LiveWords {
 
 type Known = WordedEvidence & Judgement & { readonly rows: readonly TableRow[] };
 
+const TRIALS_FOR_P99 = 100;
 const SPLIT_STANDINGS = { met: 'meets', missed: 'misses', undecided: 'is not yet known to meet' };
 
 export function liveWords(
@@ -182,4 +183,20 @@ function doubtOnAdvised({ own, rows }: Known): string {
   const row = measured.find(({ id }) => id === own?.id);
   if (row?.doubt === undefined) return '';
   return measured.length === 1 ? row.doubt : `${rowNameAmong(rows, row)}: ${row.doubt}`;
+}
+
+/** Says that a finished measurement of the current or the advised range is too small for a verdict; '' if none is. */
+export function tooFewInWords(rows: readonly TableRow[]): string {
+  const short = rows.filter(
+    ({ measured, isCurrent, isRecommended, isRunning, standing }) =>
+      (isCurrent === true || isRecommended === true) &&
+      !isRunning &&
+      standing === undefined &&
+      (measured?.summary.trials ?? Infinity) < TRIALS_FOR_P99,
+  );
+  // A range that was measured in two ways has two rows.
+  const names = [...new Set(short.map((row) => rowNameAmong(rows, row)))];
+  return names.length === 0
+    ? ''
+    : `A verdict on ${inSeries(names)} needs ${TRIALS_FOR_P99} trials${names.length > 1 ? ' of each' : ''}.`;
 }

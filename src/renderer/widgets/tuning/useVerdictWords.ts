@@ -2,16 +2,13 @@ import { computed } from 'vue';
 import { withTraits } from '../../../shared/cluster/traits';
 import { areRivals } from '../../../shared/pools/design';
 import { changeFrom } from '../../../shared/pools/designNames';
-import { rowNameAmong, type RangeRow } from '../../../shared/pools/rangeRows';
 import type { VerdictWords } from '../../../shared/verdict/verdictWords';
 import { inSeries, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { liveWords } from '../../state/subject/liveWords';
+import { liveWords, tooFewInWords } from '../../state/subject/liveWords';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
-
-const TRIALS_FOR_P99 = 100;
 
 /** Provides the text of the comparison card: its one verdict, and the warnings and notes under its table. */
 export function useVerdictWords() {
@@ -54,20 +51,4 @@ export function useVerdictWords() {
     warning: computed(() => [...(words.value?.warnings ?? []), tooFewInWords(table.rows)].join(' ').trim()),
     note: computed(() => words.value?.note ?? ''),
   };
-}
-
-/** Says that a finished measurement of the current or the advised range is too small for a verdict; '' if none is. */
-function tooFewInWords(rows: readonly RangeRow[]): string {
-  const short = rows.filter(
-    ({ measured, isCurrent, isRecommended, isRunning, standing }) =>
-      (isCurrent === true || isRecommended === true) &&
-      !isRunning &&
-      standing === undefined &&
-      (measured?.summary.trials ?? Infinity) < TRIALS_FOR_P99,
-  );
-  // A range that was measured in two ways has two rows.
-  const names = [...new Set(short.map((row) => rowNameAmong(rows, row)))];
-  return names.length === 0
-    ? ''
-    : `A verdict on ${inSeries(names)} needs ${TRIALS_FOR_P99} trials${names.length > 1 ? ' of each' : ''}.`;
 }
