@@ -1,23 +1,19 @@
-import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { median } from 'simple-statistics';
-import { RUN_FILES, runIdOf } from '../src/lab/runs/folder';
-import { formatJson } from '../src/lab/runs/jsonFile';
 import { listRuns } from '../src/lab/runs/library';
-import { openRun, type OpenRun } from '../src/lab/runs/openRun';
+import { openRun } from '../src/lab/runs/openRun';
 import { atMost, told, type Figure } from './figure';
 import { delay, ROOT } from './lab';
 import { measureCommand } from './measureCommand';
 import { launchDesktop } from './measureOnDesktop';
+import { storeCopies } from './storedRuns';
 
 const ROUNDS = 9;
 const FEW = 100;
 const MANY = 5000;
-const MAXIMA_MS = [300, 350, 400, 500, 600];
-const OTHER_CLUSTERS = 49;
-const YEAR_MS = 365 * 24 * 3_600_000;
 /** Time for Live to pool its runs and predict its table, ms. */
 const SETTLE_MS = 8000;
 const KEY_MS = 120;
@@ -60,24 +56,6 @@ export async function manyRuns(): Promise<Figure[]> {
     ];
   } finally {
     await rm(folder, { recursive: true, maxRetries: 10 });
-  }
-}
-
-/** Stores a run's results under other seeds, dates and settings. Every second copy is of the cluster on Live. */
-async function storeCopies({ folder, file }: OpenRun, runsFolder: string, copies: number): Promise<void> {
-  for (let seed = 0; seed < copies; seed += 1) {
-    const startedAt = new Date(Date.now() - (YEAR_MS * seed) / copies);
-    const runId = runIdOf(startedAt, file.name);
-    const cluster = {
-      ...file.experiment.cluster,
-      electionTimeoutMaxMs: MAXIMA_MS[seed % MAXIMA_MS.length],
-      ...(seed % 2 === 1 && { latency: { kind: 'fixed', ms: 16 + (seed % OTHER_CLUSTERS) } }),
-    };
-    const copy = { ...file, runId, startedAt, seed, experiment: { ...file.experiment, seed, cluster } };
-    await mkdir(join(runsFolder, runId), { recursive: true });
-    await writeFile(join(runsFolder, runId, RUN_FILES.experiment), formatJson(copy));
-    for (const name of [RUN_FILES.trials, RUN_FILES.summary])
-      await copyFile(join(folder, name), join(runsFolder, runId, name));
   }
 }
 
