@@ -68,7 +68,7 @@ export function usageOf(root: string, words: readonly string[], exitCode = 0): P
 export async function usageOfScript(script: string, words: readonly string[], exitCode = 0): Promise<Usage> {
   const command = ['--import', REPORT_USAGE, script, ...words];
   const { code, stderr } = await new Promise<{ code: unknown; stderr: string }>((resolve) => {
-    execFile(process.execPath, command, (error, _, stderr) => {
+    execFile(process.execPath, command, { maxBuffer: Infinity }, (error, _, stderr) => {
       resolve({ code: error?.code ?? 0, stderr });
     });
   });

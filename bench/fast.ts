@@ -16,15 +16,15 @@ const UNSTRETCHED = '529a648e';
 /** The last commit whose fast mode flushed by default. */
 const FLUSHING = '807a6001';
 
-/** Version 0.9.0, the last without a transport and blocking writes. */
-const WITHOUT_TRAITS = '9c2cbc8b';
+/** Version 0.10.0. */
+const PREVIOUS = 'd0d9ac09';
 
 const LAN = '--latency 0.3';
 const WAN = '--latency 15';
 const REGIONS = '--latency 0.5 --places us-east+us-east+london+london+india';
 const USUAL_MS = 30_000;
 const MOST_MB = 1000;
-const TRAIT_ROUNDS = 4;
+const ROUNDS = 3;
 
 const SLOW_FLUSH = {
   FLUSH_MS: '20',
@@ -81,20 +81,22 @@ export function fast(): Promise<Figure[]> {
   });
 }
 
-/** `measure --fast` with unstated traits, in turn with version 0.9.0. The traits must cost nothing until they are stated. */
-export function fastTraits(): Promise<Figure[]> {
-  return besideRelease(WITHOUT_TRAITS, async (released, runs) => {
+/** `measure` in turn with version 0.10.0, in fast mode and with SIGKILL. */
+export function measuringSpeed(): Promise<Figure[]> {
+  return besideRelease(PREVIOUS, async (released, runs) => {
     const trialsOf = async (root: string, flags: string): Promise<number> =>
-      (await measureCommand(root, `--fast --trials 1000000 ${flags}`, runs, { stopAfterMs: USUAL_MS / 2 }))
-        .trials;
+      (await measureCommand(root, `--trials 1000000 ${flags}`, runs, { stopAfterMs: USUAL_MS / 2 })).trials;
     const figures: Figure[] = [];
-    for (const flags of [WAN, `--nodes 3 ${LAN}`]) {
+    for (const flags of [`--fast ${WAN}`, `--fast --nodes 3 ${LAN}`, `--nodes 3 ${LAN}`]) {
       let [ours, theirs] = [0, 0];
-      for (let round = 0; round < TRAIT_ROUNDS; round++) {
+      for (let round = 0; round < ROUNDS; round++) {
         theirs += await trialsOf(released, flags);
         ours += await trialsOf(ROOT, flags);
       }
-      figures.push(atLeast(`${flags}: trials ÷ 0.9.0`, ours / theirs, 0.95, '×'));
+      figures.push(
+        atLeast(`${flags}: trials ÷ 0.10.0`, ours / theirs, 0.95, '×'),
+        told('  in trials', `${ours} ÷ ${theirs}`),
+      );
     }
     return figures;
   });

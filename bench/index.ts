@@ -1,4 +1,5 @@
 import { cpus, totalmem } from 'node:os';
+import { answers } from './answers';
 import { checker } from './checker';
 import { chosenRanges } from './chosenRanges';
 import { comparison } from './comparison';
@@ -9,7 +10,7 @@ import { coarseTimers } from './coarseTimers';
 import { exportTable } from './exportTable';
 import { failureTable } from './failureTable';
 import { manyRuns } from './manyRuns';
-import { fast, fastTraits, fastWindow } from './fast';
+import { fast, fastWindow, measuringSpeed } from './fast';
 import { fastBias } from './fastBias';
 import { fastStalls } from './fastStalls';
 import { fastAgainstKill } from './fastAgainstKill';
@@ -17,7 +18,7 @@ import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
 import { idle } from './idle';
 import { machine } from './machine';
-import { predictions, verdictOnLive } from './predictions';
+import { predictions } from './predictions';
 import { replication } from './replication';
 import { machines } from './machines';
 import { runs } from './runs';
@@ -37,7 +38,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   runs,
   sweep,
   predictions,
-  verdict: verdictOnLive,
+  answers,
   ranges: chosenRanges,
   machines,
   startup,
@@ -45,7 +46,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   trials,
   fast,
   'fast-window': fastWindow,
-  'fast-traits': fastTraits,
+  measuring: measuringSpeed,
   desktop,
   storm,
   'long-storm': longStorm,
@@ -72,7 +73,7 @@ const ON_REQUEST = [
   'long-storm',
   'curves',
   'comparison',
-  'verdict',
+  'answers',
   'ranges',
   'export',
   'failures',

@@ -37,7 +37,7 @@ export async function untilText(page: Page, selector: string, text: string, isSh
   }
 }
 
-export async function enter(page: Page, name: RegExp, value: number): Promise<void> {
+export async function enter(page: Page, name: RegExp, value: number | string): Promise<void> {
   const field = page.getByRole('textbox', { name }).or(page.getByRole('spinbutton', { name })).first();
   await field.fill(String(value));
   await field.press('Enter');

@@ -1,10 +1,10 @@
 import { againstBaseline, type Times } from './againstBaseline';
 import { usageOf } from './commandCost';
-import { atMost, quantile, told, type Figure } from './figure';
-import { delay, ROOT } from './lab';
-import { enter, onLive, timeMs, untilText } from './onLive';
+import { atMost, type Figure } from './figure';
+import { ROOT } from './lab';
+import { timeMs } from './onLive';
 
-/** This file times the answers of `predict`, `advise` and Live. */
+/** This file times the answers of `predict` and `advise`. */
 
 /** Version 0.10.0. */
 export const BASELINE = 'd0d9ac09';
@@ -34,41 +34,4 @@ async function questionTimes(root: string): Promise<Times> {
   const times: Record<string, number> = {};
   for (const question of QUESTIONS) times[question] = await timeMs(() => usageOf(root, question.split(' ')));
   return times;
-}
-
-/** Nodes, and the time within which the verdict is to follow an edit, ms. */
-const ON_LIVE = [
-  [3, 500],
-  [5, 500],
-  [9, 500],
-  [25, 2000],
-] as const;
-const LATENCIES_MS = [14, 6, 22, 2, 9];
-/** Time for the curves and the offers of the previous edit to end, ms. */
-const SETTLE_MS = 5000;
-const LOOKING = 'Looking for the best range';
-
-/** Times Live's verdict after edits of the latency. Each edit is a new cluster. */
-export async function verdictOnLive(): Promise<Figure[]> {
-  const figures: Figure[] = [];
-  for (const [nodes, limitMs] of ON_LIVE) {
-    const timesMs = await onLive(ROOT, { cluster: { nodes } }, async (page) => {
-      const taken: number[] = [];
-      for (const latencyMs of LATENCIES_MS) {
-        await delay(SETTLE_MS);
-        await enter(page, /^Latency/, latencyMs);
-        const answered = async (): Promise<void> => {
-          await untilText(page, '.verdict', LOOKING);
-          await untilText(page, '.verdict', LOOKING, false);
-        };
-        taken.push(await timeMs(answered));
-      }
-      return taken;
-    });
-    figures.push(
-      atMost(`verdict after an edit, ${nodes} nodes`, quantile(timesMs, 0.5), limitMs, 'ms'),
-      told('  at most', `${Math.max(...timesMs).toFixed(0)} ms`),
-    );
-  }
-  return figures;
 }

@@ -9,7 +9,11 @@ const OTHER_CLUSTERS = 49;
 const YEAR_MS = 365 * 24 * 3_600_000;
 
 /** Stores a run's results under other seeds, dates and settings. Every second copy is of the cluster on Live. */
-export async function storeCopies({ folder, file }: OpenRun, runsFolder: string, copies: number): Promise<void> {
+export async function storeCopies(
+  { folder, file }: OpenRun,
+  runsFolder: string,
+  copies: number,
+): Promise<void> {
   for (let seed = 0; seed < copies; seed += 1) {
     const startedAt = new Date(Date.now() - (YEAR_MS * seed) / copies);
     const runId = runIdOf(startedAt, file.name);
