@@ -12,6 +12,6 @@ export function nextCommitIndex(
   currentTerm: Term,
   commitIndex: LogIndex,
 ): LogIndex {
-  const n = majorityReached(matchIndexes);
+  const n = majorityReached(matchIndexes, commitIndex);
   return n > commitIndex && termAt(n) === currentTerm ? n : commitIndex;
 }

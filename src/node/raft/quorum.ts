@@ -7,12 +7,16 @@ import type { RaftState } from './state';
  * leader that is being removed does not count itself (thesis §4.2.2).
  */
 
-/** Returns the highest value that a majority has reached, given one value per voter. */
-export function majorityReached(values: readonly number[]): number {
+/** Returns the highest value that a majority has reached, given one value per voter, or `least` if that is higher. */
+export function majorityReached(values: readonly number[], least = -Infinity): number {
   if (values.length === 0) return 0;
-  let highest = -Infinity;
+  let highest = least;
+  // Most voters share a few values, so that remembering this bound spares nearly all counts.
+  let tooHigh: number | null = null;
   for (const value of values) {
-    if (value > highest && countAtLeast(values, value) > values.length / 2) highest = value;
+    if (value <= highest || (tooHigh !== null && value >= tooHigh)) continue;
+    if (countAtLeast(values, value) > values.length / 2) highest = value;
+    else tooHigh = value;
   }
   return highest;
 }
