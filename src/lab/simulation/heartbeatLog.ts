@@ -7,13 +7,15 @@ import type { TrialSimulator } from './trialSimulator';
 /** Minimum number of recent messages kept per link, to find the cause of a missed heartbeat. */
 const KEPT = 64;
 
+/** Messages by the ids of their sender and their receiver, oldest first. */
+type ByLink = SentMessage[][][];
+
 /** Records simulated leaders' heartbeats and their replies. Keeps only enough history for queries about the present. */
 export class HeartbeatLog implements HeartbeatTraffic {
   readonly isComplete = true;
   readonly #simulator: TrialSimulator;
-  /** AppendEntries requests per link, oldest first. */
-  readonly #requests = new Map<number, SentMessage[]>();
-  readonly #answers = new Map<number, SentMessage[]>();
+  readonly #requests: ByLink = [];
+  readonly #answers: ByLink = [];
   /** Time at which each server was last seen paused, indexed by node id. */
   readonly #pausedMs: number[] = [];
 
@@ -52,11 +54,6 @@ export class HeartbeatLog implements HeartbeatTraffic {
   }
 }
 
-function sentBetween(messages: Map<number, SentMessage[]>, from: NodeId, to: NodeId): SentMessage[] {
-  const link = from * 0x1_0000 + to;
-  const known = messages.get(link);
-  if (known !== undefined) return known;
-  const none: SentMessage[] = [];
-  messages.set(link, none);
-  return none;
+function sentBetween(messages: ByLink, from: NodeId, to: NodeId): SentMessage[] {
+  return ((messages[from] ??= [])[to] ??= []);
 }
