@@ -69,7 +69,7 @@ const caveats = (...inputs: Inputs['runCaveatsIn']): Promise<Answers['runCaveats
 
 const makeReport: MakeReport = async (folder, runId) =>
   runReportPage(
-    await readRunReport(folder, runId, (...inputs) => calculate('computePrediction', inputs), caveats),
+    await readRunReport(folder, runId, (...inputs) => calculate('computePredictionInTurns', inputs), caveats),
   );
 
 /** Renders the report of a sweep cell without a simulated comparison: cells do not record the machine's delays. */
@@ -249,7 +249,9 @@ export function labBackend({
       predictCurve: (request) => predicted('predictCurve', request),
       agreement: (runId) =>
         predictions.run((flag) =>
-          agreementOnDisk(runsFolder, runId, (...inputs) => calculate('computePrediction', inputs, flag)),
+          agreementOnDisk(runsFolder, runId, (...inputs) =>
+            calculate('computePredictionInTurns', inputs, flag),
+          ),
         ),
       exportRun: async (request) =>
         files.offer(await exportRun(runsFolder, request, makeReport), [request.runId]),

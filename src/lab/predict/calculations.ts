@@ -6,13 +6,14 @@ import { settingsPreferring } from './choice/preferLeaders';
 import { rangeTradeOff } from './choice/rangeTradeOff';
 import { recommendRange } from './choice/recommendRange';
 import { stabilityOf } from './choice/stability';
-import { computePrediction } from './computePrediction';
+import { computePrediction, computePredictionInTurns } from './computePrediction';
 import { cellPrediction, forecastFor, risksFor, runCaveatsIn } from './forecast';
 import { summariseTrials } from './summariseTrials';
 
 /** What a worker thread calculates for the lab. */
 const CALCULATIONS = {
   computePrediction,
+  computePredictionInTurns,
   recommendRange,
   advisedOnLive,
   whatHelps,

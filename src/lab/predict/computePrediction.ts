@@ -7,7 +7,7 @@ import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { unequalParts } from '../../shared/predict/unpredicted';
 import { NO_DEADLINE } from '../../shared/predict/unstatedTraits';
 import { requireEnoughNodes } from '../trial/requireQuorum';
-import { coreCrashes } from './failovers/coreCrashes';
+import { coreCrashSteps } from './failovers/coreCrashes';
 import { crashExperiment } from './failovers/crashExperiment';
 import { expectedSpurious } from './expectedSpurious';
 import {
@@ -19,6 +19,7 @@ import {
 } from './machineModel';
 import { predictedCrashes } from './shownFigures';
 import { predictSystem } from './predictSystem';
+import { atOnce, inTurns, type Steps } from './steps';
 import { whyTooFew, type SampleSize } from './failovers/sampleSize';
 import { electionModel, floorDowntimeMs, meanDowntimeMs, theoryAssumptions } from '../statistics/theory';
 import { splitProbability } from '../../shared/cluster/splitProbability';
@@ -38,6 +39,21 @@ export function computePrediction(
   running: RunningCluster | null,
   budgetEvents?: number,
 ): Prediction {
+  return atOnce(predictionSteps(question, running, budgetEvents));
+}
+
+/** Like `computePrediction`, but the seconds that a machine's delays take on the Raft core hold up no other answer. */
+export function computePredictionInTurns(
+  ...inputs: Parameters<typeof computePrediction>
+): Promise<Prediction> {
+  return inTurns(predictionSteps(...inputs));
+}
+
+function* predictionSteps(
+  question: PredictQuestion,
+  running: RunningCluster | null,
+  budgetEvents?: number,
+): Steps<Prediction> {
   const { cluster, elections, seed } = question;
   const { system, down, timerNoise, timerQuantumMs, candidateTimeout } = cluster;
   if (system !== undefined) return predictSystem(system, question, running, budgetEvents);
@@ -80,7 +96,7 @@ export function computePrediction(
   });
   try {
     if (down.length > 0) requireEnoughNodes('leader-crash', cluster.nodes, cluster.nodes - down.length);
-    const simulated = simulate({ ...cluster, slowDisks: [], links: [] }, timed, {
+    const simulated = yield* simulate({ ...cluster, slowDisks: [], links: [] }, timed, {
       elections,
       seed,
       budgetEvents,
@@ -102,14 +118,14 @@ export function computePrediction(
 }
 
 /** @param timed a cluster whose measured delays are included, which only the Raft core simulates */
-function simulate(
+function* simulate(
   cluster: ClusterDescription,
   timed: RunningCluster | null,
   size: SampleSize,
-): SimulatedCrashes {
+): Steps<SimulatedCrashes> {
   if (timed === null) return predictedCrashes(cluster, size);
   const ideal = crashExperiment(cluster, { trials: size.elections, seed: size.seed });
-  return coreCrashes(
+  return yield* coreCrashSteps(
     { ...ideal, environment: { ...ideal.environment, ...machineModel(cluster, timed) } },
     size,
   );

@@ -1,9 +1,12 @@
 // @module-tag slow
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { mean, sampleVariance } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
+import { calculateHere } from '../../../src/lab/predict/calculations';
+import { cancel, newCancelFlag } from '../../../src/lab/predict/cancellation';
 import { calculate } from '../../../src/lab/predict/predict';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
-import { computePrediction } from '../../../src/lab/predict/computePrediction';
+import { computePrediction, computePredictionInTurns } from '../../../src/lab/predict/computePrediction';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { describeCluster } from '../../../src/shared/predict/description';
 import { serverIds } from '../../../src/shared/basics/ids';
@@ -231,4 +234,22 @@ it('a calculation returns its result directly when the lab runs from source', as
   expect((await calculate('computePrediction', [requestFor({}, 10), null])).simulated?.summary.trials).toBe(
     10,
   );
+});
+
+describe('a prediction with a machine’s delays, in turns', () => {
+  const inputs = [requestFor(latency15, 2000), runningWith(15, { persistMs: 2 })] as const;
+
+  it('lets its thread do other work, and has the same result', async () => {
+    const prediction = computePredictionInTurns(...inputs);
+    expect(await Promise.race([prediction, nextTurn('other work')])).toBe('other work');
+    expect(await prediction).toEqual(computePrediction(...inputs));
+  });
+
+  it('can be cancelled after its first turn', async () => {
+    const flag = newCancelFlag();
+    const prediction = calculateHere('computePredictionInTurns', [...inputs], flag);
+    await nextTurn();
+    cancel(flag);
+    await expect(prediction).rejects.toThrow('cancelled');
+  });
 });

@@ -12,6 +12,7 @@ import type { TrialRecord } from '../../../shared/results/trialRecord';
 import { TrialChains } from '../../simulation/simulateTrials';
 import { SummaryBuilder } from '../../trial/summary';
 import { afterWork } from '../cancellation';
+import { atOnce, type Steps } from '../steps';
 import { isFutile, isTooCostly, slownessOf, stopRule, type SampleSize } from './sampleSize';
 
 /**
@@ -60,6 +61,15 @@ export function* watchedTrials(
 
 /** Simulates leader crashes on the Raft core. It gives up and throws as `watchedTrials` does. */
 export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = false): SimulatedCrashes {
+  return atOnce(coreCrashSteps(experiment, size, givesUp));
+}
+
+/** Like `coreCrashes`, with a step per crash. */
+export function* coreCrashSteps(
+  experiment: Experiment,
+  size: SampleSize,
+  givesUp = false,
+): Steps<SimulatedCrashes> {
   const isDone = stopRule(size);
   const builder = new SummaryBuilder();
   const downtimesMs: number[] = [];
@@ -69,6 +79,7 @@ export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = 
     crashes += 1;
     if (trial.downtimeMs !== null) downtimesMs.push(trial.downtimeMs);
     if (isDone({ crashes, capped: crashes - downtimesMs.length, events: steps })) break;
+    yield;
   }
   return { summary: builder.summary(null), downtimesMs: downtimesMs.sort((a, b) => a - b) };
 }
