@@ -30,9 +30,13 @@ export function participants(nodes: number, faults: Faults): readonly NodeId[] {
 
 /** Returns the possible leaders after whose crash no other server can be elected. */
 export function irreplaceableLeaders(nodes: number, faults: Faults): readonly NodeId[] {
-  return possibleLeaders(nodes, faults).filter(
-    (leader) => possibleLeaders(nodes, { ...faults, down: [...faults.down, leader] }).length === 0,
-  );
+  const servers = serverIds(nodes);
+  return possibleLeaders(nodes, faults).filter((leader) => {
+    const afterCrash = { ...faults, down: [...faults.down, leader] };
+    return !servers.some((node) =>
+      reachesMajority(node, servers, (a, b) => canCommunicate(afterCrash, a, b)),
+    );
+  });
 }
 
 /** Returns the servers that are not among the `participants`. */

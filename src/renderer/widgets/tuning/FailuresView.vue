@@ -3,6 +3,7 @@ import { computed, onUnmounted } from 'vue';
 import type { Value } from '../../../shared/blocks/blocks';
 import { perform } from '../../actions/action';
 import { failureActions } from '../../actions/failureActions';
+import { share } from '../../basics/share';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useFailuresStore } from '../../state/subject/failuresStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
@@ -31,6 +32,10 @@ function outcomeOf(cell: Design['cells'][number]): Value {
   return refusal === null ? PENDING : { text: NO_RESULT, tone: 'soft', tip: refusal };
 }
 
+/** Each frame renews the cluster from which these reasons follow, but few change them. */
+const blocked = computed<Record<string, string | null>>((last) =>
+  share(last, Object.fromEntries(actions.map((action) => [action.id, action.blocked()]))),
+);
 const columns = computed(() => failures.designs.map(({ cells }) => cells.map(outcomeOf)));
 const rows = computed(() =>
   actions
@@ -80,10 +85,10 @@ function apply({ options, isCurrent }: Design): void {
             <tr v-for="{ action, outcomes } in rows" :key="action.id">
               <th scope="row">
                 <UiTip
-                  :text="`${action.about} ${action.blocked() ?? 'Click to play it on the ring.'}`"
+                  :text="`${action.about} ${blocked[action.id] ?? 'Click to play it on the ring.'}`"
                   side="left"
                 >
-                  <button type="button" :aria-disabled="action.blocked() !== null" @click="perform(action)">
+                  <button type="button" :aria-disabled="blocked[action.id] !== null" @click="perform(action)">
                     {{ action.title }}
                   </button>
                 </UiTip>
