@@ -23,35 +23,17 @@ import { ROOT } from '../lib/project.mjs';
 const words = (line) => line.split(' ');
 
 const SIMULATED = '--engine simulation --concurrency 1 --seed 1 --latency 15 --trials 5';
-const TRAITS = '--transport tcp --blocking-writes';
-const STALLS = '--stall 200 --stalls-per-day 12 --write-rate 50';
+const GOAL = '--nodes 3 --latency 1 --election-timeout 2000-4000 --goal-p99 1500';
 
 const STORED = {
-  traits: words(`measure ${SIMULATED} ${TRAITS} ${STALLS} --persist 5`),
-  'assumed-write': words('measure --fast --nodes 3 --latency 15 --seed 1 --trials 5'),
-  transports: words(`sweep ${SIMULATED} --loss 1% --vary transport=udp,tcp`),
-};
-
-const CLUSTER = {
-  nodes: 3,
-  electionTimeoutMinMs: 400,
-  electionTimeoutMaxMs: 800,
-  heartbeatMs: 75,
-  preVote: false,
-  checkQuorum: false,
-  transport: 'tcp',
-  blockingWrites: false,
-  latency: { kind: 'fixed', ms: 1 },
-  loss: 0,
-  durability: 'fsync',
-  clientLoadPerSecond: 2,
+  crashes: words(`measure ${SIMULATED}`),
+  'deaf-leader': words(`measure ${SIMULATED} --failure leader-deaf --check-quorum`),
+  failures: words(`sweep ${SIMULATED} --vary failure=leader-deaf,one-hub`),
 };
 
 const SETTINGS = {
-  cluster: CLUSTER,
-  waitingEdits: { nodes: 5, blockingWrites: true },
   goals: { p99DowntimeMs: 2000, spuriousPerDay: 0.5, heartbeatsPerSecond: null },
-  notice: null,
+  notice: 'A message that no window has shown yet.',
   advisor: {
     system: 'etcd',
     goal: { p99DowntimeMs: 9000, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: null },
@@ -65,32 +47,26 @@ const SETTINGS = {
   },
 };
 
-const BORROWED = {
-  'inputs/ioping.txt': 'advise/disk/ioping-writes.txt',
-  'inputs/members.metrics': 'advise/disk/members.metrics',
-};
-
 /** @type {Recipe['callsOn']} */
 function callsOn(folder) {
-  const sweep = folder('transports');
+  const sweep = folder('failures');
   return {
-    resumeTransports: {
+    resumeFailures: {
       args: words(`sweep --resume ${sweep}`),
       without: `${sweep}/cells/cell-0001/trials.csv`,
       table: `${sweep}/cells.csv`,
-      values: String.raw`\.(state|trials|transport)$`,
+      values: String.raw`\.(state|trials|failure|availability)$`,
     },
-    compactSettings: {
-      args: words(`report ${folder('traits')} --csv compact --out new/compact.csv`),
+    compactFailure: {
+      args: words(`report ${folder('deaf-leader')} --csv compact --out new/compact.csv`),
       table: 'new/compact.csv',
-      values: String.raw`\.(transport|blocking_writes|stall|stalls_per_day|writes_per_second)$`,
+      values: String.raw`\.(failure|availability|client_downtime_ms)$`,
     },
-    measureStalls: { args: words(`measure ${SIMULATED} ${TRAITS} ${STALLS} --json`), files: true },
-    predictUnstated: { args: words('predict --nodes 3 --latency 15 --loss 1% --trials 200 --json') },
-    predictTraits: { args: words(`predict --nodes 3 --latency 15 ${TRAITS} ${STALLS} --trials 200 --json`) },
-    adviseIoping: { args: words('advise --for etcd --nodes 3 --persist empirical:inputs/ioping.txt --json') },
-    adviseMember: {
-      args: words('advise --for etcd --nodes 3 --persist empirical:inputs/members.metrics#1 --json'),
+    measureFailure: { args: words(`measure ${SIMULATED} --failure one-hub --json`), files: true },
+    predictGoal: { args: words(`predict ${GOAL} --trials 200 --json`) },
+    adviseGoal: { args: words(`advise ${GOAL} --json`) },
+    predictStopgap: {
+      args: words('predict --nodes 3 --election-timeout 300-400 --persist 5+0.1%:20000 --trials 200 --json'),
     },
   };
 }
@@ -100,6 +76,6 @@ export const RECIPE = {
   stored: STORED,
   settings: SETTINGS,
   experiments: join(ROOT, 'experiments'),
-  borrowed: BORROWED,
+  borrowed: {},
   callsOn,
 };
