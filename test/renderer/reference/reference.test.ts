@@ -5,6 +5,7 @@ import type { Figure16Comparison } from '../../../src/shared/reference/reference
 import { figure16Layers } from '../../../src/shared/figures/figure16Figure';
 import { figure16Verdict, thesisWanVerdict } from '../../../src/shared/blocks/referenceBlocks';
 import { overall } from '../../../src/renderer/screens/reference/words';
+import { SCREENS } from '../../../src/renderer/shell/screens';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, opened } = oneWindow();
@@ -23,7 +24,7 @@ async function finished(calls: string, n: number): Promise<void> {
   await settle();
 }
 
-describe('the Reference screen', () => {
+describe('the screen of published experiments', () => {
   it('has only the published numbers before anything is simulated', async () => {
     const { text, button } = await openReference();
     expect(text()).toContain('150–151 ms434.4');
@@ -107,7 +108,7 @@ describe('the Reference screen', () => {
     await click(button('Live'));
     expect(text()).toContain('Figure 16 is being measured on real nodes');
     expect(() => button('Start 5 nodes')).toThrow();
-    await click(button('Open Reference'));
+    await click(button(`Open ${SCREENS.reference.name.toLowerCase()}`));
     expect(button('Stop')).toBeDefined();
   });
 

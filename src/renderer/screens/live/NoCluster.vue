@@ -36,7 +36,7 @@ const instead = computed(() => {
   if (measured.running)
     return {
       what: 'Figure 16 is being measured on real nodes',
-      where: 'Reference',
+      where: 'published experiments',
       open: () => {
         reference.open = 'figure-16';
         reference.engine = 'processes';
