@@ -1,4 +1,4 @@
-# etcd 3.4 with its defaults, which lack PreVote. Its elections are also predicted: see docs/real-systems.md.
+# etcd 3.4 with its defaults, which lack PreVote. Its elections are also predicted: see docs/systems.md.
 system: etcd
 name: etcd-defaults
 trials: 1000
