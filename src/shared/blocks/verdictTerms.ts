@@ -7,7 +7,7 @@ export type Term = readonly [word: string, meaning: string];
 export const VERDICT_TERMS: readonly Term[] = [
   [
     'unstable',
-    'a range that is predicted to depose healthy leaders too often (by default, more than daily) or to time out before votes return, on a usual day, on a bad day, or without one node or site',
+    'a range that is predicted to depose healthy leaders too often (by default, more than daily) or to time out before votes return, on a usual day, on a bad day, or without one node or site, and with either value of an unstated trait',
   ],
   [
     'fragile',
@@ -21,4 +21,5 @@ export const VERDICT_TERMS: readonly Term[] = [
     'bad day',
     'a simulation in which messages and disk writes take twice as long, and a typical write at least 10 ms',
   ],
+  ['trait', 'whether an implementation uses TCP, or whether its heartbeats wait for its writes'],
 ];

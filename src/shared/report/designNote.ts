@@ -41,7 +41,7 @@ interface DesignNote {
 const TERMS = [
   ...['range', 'stall', 'PreVote, CheckQuorum', 'trial', 'downtime', 'p50, p99', 'split vote'],
   ...['spurious election', 'pause survived', 'unstable', 'fragile', 'unproven', 'bad day', 'option'],
-  ...['offered', 'contaminated', 'in doubt'],
+  ...['design', 'trait', 'offered', 'contaminated', 'in doubt'],
 ];
 
 function noteTitle({ system, environment }: AdviceRequest): string {

@@ -16,6 +16,7 @@ const WORDS: readonly Term[] = [
     'range',
     'the minimum and maximum between which a node draws each election timeout; its width is their difference',
   ],
+  ['design', 'what can be decided about a cluster: the timeouts, the heartbeat, PreVote and CheckQuorum'],
   ['jitter', 'the most by which a link’s delay differs from its latency, in either direction'],
   ['site', 'a zone, data centre or region'],
   ['stall', 'a period in which a process makes no progress, such as a garbage collection pause'],
