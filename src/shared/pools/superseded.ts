@@ -6,7 +6,7 @@ import { once } from '../basics/cache';
 /** The sum of 5 ms of latency and the usual write, below which fast mode needs slowed clocks. */
 const LOW_DELAY_MS = 6;
 
-/** The results that docs/upgrading.md asks users to repeat, by the last version that had the fault. */
+/** The results that an earlier version may have measured wrongly, by the last version that had the fault. */
 const TO_REPEAT: Readonly<Record<string, (result: Result) => boolean>> = {
   '0.10.0': ({ experiment: { kind, conditions } }) =>
     KIND_TRAITS[kind].observes && conditions.timeline.length > 0,
