@@ -123,9 +123,10 @@ export const folders = {
 const refused = (from, others, message, up = '(\\.\\./)+') =>
   others.map((other) => ({ regex: `^${up}${other}(/|$)`, message: `${from} ${message}` }));
 
-const PICOCOLORS = {
-  name: 'picocolors',
-  message: 'Use terminal/io/colours.ts, which leaves redirected output plain.',
+const STYLE_TEXT = {
+  name: 'node:util',
+  importNames: ['styleText'],
+  message: 'Use terminal/io/colours.ts, which decides whether output is coloured.',
 };
 
 /**
@@ -153,7 +154,7 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
   /** @type {(files: string[], patterns: object[]) => import('eslint').Linter.Config} */
   const rule = (files, patterns) => ({
     files,
-    rules: { 'no-restricted-imports': ['error', { patterns, paths: [PICOCOLORS] }] },
+    rules: { 'no-restricted-imports': ['error', { patterns, paths: [STYLE_TEXT] }] },
   });
   return [
     rule([`src/${part}/**/*.{ts,vue}`], outside),

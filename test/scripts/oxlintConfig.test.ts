@@ -19,7 +19,7 @@ it('Oxlint applies the rules of eslint.config.js, each to its own files', async 
     'src/lab/tool.ts': "export * from '../tools/advisor';",
     'src/main/tool.ts': "export * from '../tools/advisor';",
     'src/main/toolList.ts': "export * from '../tools/advisor';",
-    'src/main/coloured.ts': "export * from 'picocolors';",
+    'src/main/coloured.ts': "export { styleText } from 'node:util';",
     'src/lab/untyped.ts': "export const value: number = JSON.parse('1');",
     'src/node/variable.ts': 'export let count = 0;\ncount += 1;',
     'test/untyped.test.ts': "export const value: number = JSON.parse('1');",
