@@ -12,7 +12,7 @@ export function useMatches(reader: Readonly<ShallowRef<HTMLElement | null>>) {
   /** Marks the whole phrase if `section` has it, and otherwise each word. Its first match becomes the current one. */
   function mark(query: string, section?: Element): void {
     const page = reader.value;
-    const words = questionWords(query).map((word) => word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    const words = questionWords(query).map((word) => RegExp.escape(word));
     const find = (joint: string): Range[] =>
       page === null || words.length === 0 ? [] : rangesOf(page, new RegExp(words.join(joint), 'g'));
     const isInSection = ({ startContainer }: Range): boolean => section?.contains(startContainer) ?? false;

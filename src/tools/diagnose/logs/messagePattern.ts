@@ -35,7 +35,7 @@ export function testFor(model: string, modelStart: number): PatternTest {
     if (start < 0) return null;
     const text = textAt(model, start);
     const end = text.length === MAX_LENGTH ? '' : isInString(model, start) ? '"' : '$';
-    const escaped = (words: string): string => words.replaceAll(/[^\w ]/g, String.raw`\$&`);
+    const escaped = (words: string): string => RegExp.escape(words);
     return new RegExp(masked(text, escaped, [`(?:${FIELD})`, `(?:${QUOTED})`, VARYING]) + end, 'y');
   });
   return (line, start) => {
