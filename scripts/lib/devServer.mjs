@@ -40,10 +40,8 @@ export async function serveWithHotReload({ port, open }) {
 
 /** `url` is null if the lab ends before it listens. @param {AbortSignal} stop */
 function startLab(stop) {
-  /** @type {(url: URL | null) => void} */
-  let announce = () => undefined;
-  /** @type {Promise<URL | null>} */
-  const url = new Promise((resolve) => (announce = resolve));
+  /** @type {PromiseWithResolvers<URL | null>} */
+  const { promise: url, resolve: announce } = Promise.withResolvers();
   let output = '';
   const ended = run(process.execPath, ['out/main/cli.js', 'serve'], {
     stdio: ['ignore', 'pipe', 'inherit'],

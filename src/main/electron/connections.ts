@@ -4,8 +4,7 @@ import { serveLab, type Channel, type HostedLab } from '../../service/windows/rp
 
 /** Gives each page from `origin` its own message port to the lab on request. Resolves on the first connection. */
 export function setupConnections(lab: HostedLab, origin: string): Promise<void> {
-  let onConnected: () => void;
-  const connected = new Promise<void>((resolve) => (onConnected = resolve));
+  const connected: PromiseWithResolvers<void> = Promise.withResolvers();
   const lines = new Map<number, MessagePortMain>();
   ipcMain.on(ipcChannel.connect, (event) => {
     if (!isOurWindow(event, origin)) return;
@@ -18,9 +17,9 @@ export function setupConnections(lab: HostedLab, origin: string): Promise<void> 
     });
     serveLab(channelOf(ours), lab);
     sender.postMessage(ipcChannel.port, null, [theirs]);
-    onConnected();
+    connected.resolve();
   });
-  return connected;
+  return connected.promise;
 }
 
 export function isOurWindow({ senderFrame }: Pick<IpcMainEvent, 'senderFrame'>, origin: string): boolean {

@@ -62,8 +62,7 @@ export class FileOffers {
     const awaited = new Map<string, (content: Prepared | Promise<never>) => void>();
     const calls: ExportCalls = {
       exportFromWindow: (fileName) => {
-        let supply: (content: Prepared | Promise<never>) => void = () => undefined;
-        const content = new Promise<Prepared>((resolve) => (supply = resolve));
+        const { promise: content, resolve: supply } = Promise.withResolvers<Prepared>();
         const offer = this.offer(outgoingFile(fileName, 'application/octet-stream', content));
         awaited.set(offer.path, supply);
         return Promise.resolve(offer);

@@ -17,7 +17,7 @@ export class FileTransfer {
   readonly ended: Promise<ExportOutcome>;
   readonly #cancelling = new AbortController();
   #stage: Stage = 'offered';
-  #resolve: (outcome: ExportOutcome) => void = () => undefined;
+  readonly #outcome = Promise.withResolvers<ExportOutcome>();
   #rows: number | null = null;
   #lines = 0;
   /** Kept because a destination reports every error as its own failure to write. */
@@ -28,7 +28,7 @@ export class FileTransfer {
     readonly file: OutgoingFile,
     readonly sources: readonly string[],
   ) {
-    this.ended = new Promise((resolve) => (this.#resolve = resolve));
+    this.ended = this.#outcome.promise;
   }
 
   get stage(): Stage {
@@ -93,6 +93,6 @@ export class FileTransfer {
 
   #end(outcome: ExportOutcome): void {
     this.#stage = 'ended';
-    this.#resolve(outcome);
+    this.#outcome.resolve(outcome);
   }
 }

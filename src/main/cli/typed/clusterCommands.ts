@@ -26,15 +26,13 @@ export class ClusterCommands {
   /** Keys used in commands so far, for tab completion. */
   readonly #keys = new Set<string>();
   readonly #pipedCommands = new SerialQueue();
-  #exit: () => void = () => undefined;
+  readonly #exit: PromiseWithResolvers<void> = Promise.withResolvers();
 
   /** The input error (a line that is too long) that ended the session, or null if there was none. */
   refusal: Error | null = null;
 
   /** Resolves when the cluster should stop: on the `exit` command, Ctrl+D or refused input. */
-  readonly exit = new Promise<void>((resolve) => {
-    this.#exit = resolve;
-  });
+  readonly exit = this.#exit.promise;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -44,11 +42,11 @@ export class ClusterCommands {
       },
       ended: () => {
         // Only Ctrl+D in a terminal stops the cluster; the end of piped or absent input does not.
-        if (this.#input.isInteractive) this.#exit();
+        if (this.#input.isInteractive) this.#exit.resolve();
       },
       refused: (error) => {
         this.refusal = error;
-        this.#exit();
+        this.#exit.resolve();
       },
       complete: (line) => this.#complete(line),
     });
@@ -118,7 +116,7 @@ export class ClusterCommands {
         this.print(TYPED_FORMS.map(([form, does]) => `  ${form.padEnd(FORM_WIDTH)}${does}`).join('\n'));
         return;
       case 'exit':
-        this.#exit();
+        this.#exit.resolve();
     }
   }
 
