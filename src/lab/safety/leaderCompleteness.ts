@@ -21,13 +21,7 @@ export interface Leader extends Told<RaftEventOf<'becameLeader'>> {
 }
 
 export function leadersByTerm(leaders: readonly Leader[]): ReadonlyMap<Term, readonly Leader[]> {
-  const byTerm = new Map<Term, Leader[]>();
-  for (const leader of leaders) {
-    const others = byTerm.get(leader.event.term);
-    if (others === undefined) byTerm.set(leader.event.term, [leader]);
-    else others.push(leader);
-  }
-  return byTerm;
+  return Map.groupBy(leaders, ({ event }) => event.term);
 }
 
 /** A committed entry that a leader lacks. */

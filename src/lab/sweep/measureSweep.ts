@@ -75,11 +75,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
 
 /** Creates the order of the cells' turns, in which cells that can share a cluster run consecutively. */
 export function turnsOfClusters({ experiments, sweep }: Pick<SweepLog, 'experiments' | 'sweep'>): Turns {
-  const groups = new Map<string, number[]>();
-  for (const [cell, experiment] of experiments.entries()) {
-    const group = groups.get(processesOf(experiment));
-    if (group === undefined) groups.set(processesOf(experiment), [cell]);
-    else group.push(cell);
-  }
-  return new Turns([...groups.values()], sweep.base.seed);
+  const groups = Map.groupBy(experiments.entries(), ([, experiment]) => processesOf(experiment));
+  const cells = Array.from(groups.values(), (group) => group.map(([cell]) => cell));
+  return new Turns(cells, sweep.base.seed);
 }

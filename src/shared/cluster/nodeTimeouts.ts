@@ -63,10 +63,9 @@ export function atShortestRange<T extends Ranges>(settings: T): T {
 
 /** Formats ranges per node, naming nodes with the same range together: `A, B 150–300 ms; E 600–900 ms`. */
 export function nodeTimeoutsInShort(own: readonly NodeTimeout[]): string {
-  const letters = new Map<string, string[]>();
-  for (const { node, range } of own)
-    letters.set(rangeInWords(range), [...(letters.get(rangeInWords(range)) ?? []), nodeLetter(node)]);
-  return [...letters].map(([range, nodes]) => `${nodes.join(', ')} ${range}`).join('; ');
+  return [...Map.groupBy(own, ({ range }) => rangeInWords(range))]
+    .map(([range, alike]) => `${alike.map(({ node }) => nodeLetter(node)).join(', ')} ${range}`)
+    .join('; ');
 }
 
 /** Formats each node's range as a value of `--node-timeout`: `A=150-300`. */

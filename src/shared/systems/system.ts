@@ -255,7 +255,7 @@ function configurationOf<Keys>(
     requested.add(key);
     return given.numberAt(key, otherwise);
   });
-  const isAssumed = [...requested].every((key) => defaulted.has(key));
+  const isAssumed = requested.isSubsetOf(defaulted);
   const origin = [
     ...(name === base.name ? [] : [`Recognised as ${name}.`]),
     ...originOf(given, name),

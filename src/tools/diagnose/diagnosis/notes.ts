@@ -114,7 +114,7 @@ export function refuseSeveralClusters(
   for (const [writer, own] of sightings) {
     if (own.length === 0) continue;
     const members = new Set([writer, ...(writer.log?.events ?? []).flatMap(({ peer }) => peer ?? [])]);
-    for (const group of groups.filter((other) => [...other.members].some((member) => members.has(member)))) {
+    for (const group of groups.filter((other) => !other.members.isDisjointFrom(members))) {
       for (const member of group.members) members.add(member);
       groups.splice(groups.indexOf(group), 1);
     }
