@@ -6,9 +6,9 @@ import {
   draftOf,
   inputOf,
   readDraft,
-  withHeartbeat,
   withHeartbeatOfSweep,
 } from '../../../src/renderer/state/experiments/draft';
+import { withHeartbeat } from '../../../src/renderer/state/experiments/draftEdits';
 import { parseExperiment } from '../../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../../src/shared/sweep/grid';
 import { folderForTest } from '../../folders';

@@ -2,15 +2,17 @@ import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import {
   draftOf,
-  freeParameters,
   inputOf,
   readAxis,
   readDraft,
+  type SweepDraft,
+} from '../../../src/renderer/state/experiments/draft';
+import {
+  freeParameters,
   withAxis,
   withFrame,
-  type SweepDraft,
   withSystem,
-} from '../../../src/renderer/state/experiments/draft';
+} from '../../../src/renderer/state/experiments/draftEdits';
 import { estimateInWords, estimateMs } from '../../../src/renderer/screens/experiments/estimate';
 import { SWEEP_PRESETS } from '../../../src/renderer/state/experiments/sweepPresets';
 import { fileNameOf, sweepFile } from '../../../src/renderer/screens/experiments/sweepFile';

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { draftOf, readDraft } from '../../../src/renderer/state/experiments/draft';
 import {
-  draftOf,
-  readDraft,
   withFittingFailure,
   withFrame,
   withSystem,
-} from '../../../src/renderer/state/experiments/draft';
+} from '../../../src/renderer/state/experiments/draftEdits';
 import { SWEEP_PRESETS, sweepFor } from '../../../src/renderer/state/experiments/sweepPresets';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

@@ -15,14 +15,8 @@ import ResetButton from '../../widgets/ui/ResetButton.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import AxisFields from './AxisFields.vue';
 import BaseFields from './BaseFields.vue';
-import {
-  canBeFast,
-  drawsSeed,
-  freeParameters,
-  kindsIn,
-  variedBy,
-  withSystem,
-} from '../../state/experiments/draft';
+import { drawsSeed, kindsIn, variedBy } from '../../state/experiments/draft';
+import { canBeFast, freeParameters, withSystem } from '../../state/experiments/draftEdits';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import ParameterFields from './ParameterFields.vue';
 import StopFields from './StopFields.vue';

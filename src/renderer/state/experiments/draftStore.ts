@@ -17,16 +17,12 @@ import {
   draftOf,
   draftOfComplete,
   draftOfExperiment,
-  editedBase,
   readDraft,
-  withAxis,
-  withFittingFailure,
-  withFittingMode,
   withHeartbeatOfSweep,
-  withFrame,
   type StopDraft,
   type SweepDraft,
 } from './draft';
+import { editedBase, withAxis, withFittingFailure, withFittingMode, withFrame } from './draftEdits';
 import { afterEdit, NEW_SWEEP, withLive } from './liveDraft';
 import { exampleFor } from './systemSupport';
 

@@ -3,7 +3,8 @@ import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
 import { withLiveCluster } from '../../../shared/predict/liveCluster';
-import { draftOf, withNeededClients, withSystem, type AxisDraft, type SweepDraft } from './draft';
+import { draftOf, type AxisDraft, type SweepDraft } from './draft';
+import { withNeededClients, withSystem } from './draftEdits';
 
 /** This file starts the sweep form from the cluster on Live. */
 
