@@ -12,25 +12,17 @@ import {
 import { delayInWords } from '../delays/delayWords';
 import { hasLatencyLink } from '../delays/places';
 import { placesInWords } from '../delays/placesText';
-import { siteLossWarning } from '../delays/siteLoss';
 import {
   deposesLeaders,
   FAILOVER_GOALS,
   type Advice,
   type AdvicePoint,
   type BadDay,
-  type GoalVerdict,
   type RangeAdvice,
   type Verification,
 } from '../predict/advice';
 import { describeAdvised } from '../predict/adviceEnvironment';
-import {
-  adviceFigures,
-  settingInWords,
-  spuriousWithSource,
-  systemFigures,
-  type AdviceFigure,
-} from '../predict/adviceFigures';
+import { adviceFigures, settingInWords, type AdviceFigure } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
 import { failureCasesInWords } from '../predict/failureCase';
 import { firstFixInWords } from '../predict/firstFix';
@@ -39,11 +31,10 @@ import { nodesInWords, type Inputs } from '../predict/inputSources';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { caveatsInWords } from '../predict/caveatWords';
 import { isSameRange, isSameSetting } from '../predict/sameSetting';
-import type { JudgedSetting, SystemAdvice } from '../predict/systemAdvice';
+import type { SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {
   blocksOf,
-  code,
   facts,
   lead,
   numbers,
@@ -54,36 +45,11 @@ import {
   type Cell,
   type Parts,
   type Section,
-  type Value,
 } from './blocks';
-import { deafLeaderBlocks, deafLeaderOfSystem } from './deafLeaderBlocks';
+import { deafLeaderBlocks } from './deafLeaderBlocks';
 import { siteSections } from './siteBlocks';
-
-const VERDICTS: Readonly<Record<GoalVerdict, Value>> = {
-  holds: { text: 'met', tone: 'good' },
-  fails: { text: 'missed', tone: 'bad' },
-  unclear: { text: 'unclear', tone: 'warn', tip: 'The limit is within the confidence interval.' },
-};
-
-const ABOUT: Readonly<Record<AdviceFigure['name'], string>> = {
-  pause: 'No follower starts an election while the leader is silent for this long.',
-  p99DowntimeMs: '1% of leader crashes leave the cluster without a leader for longer than this.',
-  spuriousPerDay:
-    'Elections started while the leader is alive and connected. Calculated, because they are too rare to count.',
-  splitVotes: 'The fraction of leader crashes followed by a split vote, where a term has no winner.',
-  heartbeatsPerSecond: 'Total heartbeats the leader sends to all followers. Each one gets a reply.',
-};
-
-function figureRow({ name, label, value, goal, basis }: AdviceFigure): [Cell, Cell] {
-  const judged = goal && {
-    verdict: VERDICTS[goal.verdict],
-    detail: `limit ${goal.limit} · ${basis}`,
-  };
-  return [
-    { text: label, tip: ABOUT[name] },
-    { text: value, tone: 'strong', detail: basis, ...judged },
-  ];
-}
+import { figureRow } from './figureRow';
+import { verdictBlocks, judgedSettings } from './systemAdviceBlocks';
 
 /** Returns true if the recommendation misses a goal and no costlier range is offered to meet the split-vote limit. */
 function isNearest({ recommended, forSplitLimit }: RangeAdvice): boolean {
@@ -262,87 +228,4 @@ export function wholeAdvice(advice: Advice | SystemAdvice): Block[] {
 
 export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>): Section | null {
   return section('Assumptions', text(assumptions, 'soft'));
-}
-
-/**
- * Builds the blocks for a system's verdict, the text to paste, and then the reasons and warnings. The loss of a
- * majority, and what the advice gives up, come before the verdict.
- *
- * @param subtitle the blocks that follow the headline
- */
-export function verdictBlocks(advice: SystemAdvice, subtitle: readonly Block[] = []): Block[] {
-  const { request, description, verdict, headline, why, guidance, givenUp, warnings, advised } = advice;
-  const first = [siteLossWarning(request.environment), givenUp].filter((warning) => warning !== null);
-  const tone = verdict === 'keep' ? 'good' : advised.point.feasible ? 'warn' : 'bad';
-  const rollout = changeSection(advice);
-  const reasons = blocksOf(
-    text(why),
-    text(guidance),
-    text(deafLeaderOfSystem(advice.system, advised.setting.elections)),
-    text(
-      warnings.filter((warning) => !first.includes(warning)).map((warning) => `Note: ${warning}`),
-      'warn',
-    ),
-  );
-  return blocksOf(
-    text(first, 'warn'),
-    lead({ text: `${description.name}: ${headline}.`, tone }),
-    subtitle,
-    rollout === null ? reasons : [rollout, section('Reasons', reasons)],
-  );
-}
-
-/** Builds a section for a system's current setting, and another for the advised setting if a change is advised. */
-export function judgedSettings(
-  advice: SystemAdvice,
-): { readonly title: string; readonly judged: JudgedSetting; readonly block: Block | null }[] {
-  const of = (name: string, judged: JudgedSetting, origin: readonly string[]) => ({
-    title: name,
-    judged,
-    block: section(
-      { text: name, detail: judged.setting.inShort },
-      facts(systemFigures(advice, judged).map(figureRow)),
-      text(origin, 'soft'),
-    ),
-  });
-  return [
-    of(advice.request.present === undefined ? 'Defaults' : 'Current', advice.present, advice.origin),
-    ...(advice.change.length === 0 ? [] : [of('Recommended', advice.advised, [])]),
-  ];
-}
-
-/** Builds the rollout section: the configuration for each step, followed by instructions. */
-export function rolloutSection(
-  place: string,
-  steps: readonly string[],
-  how: readonly string[],
-): Block | null {
-  // The label states when to apply a step, not on which server: some systems use one command for all servers.
-  const labelOf = (i: number) =>
-    `Step ${i + 1} of ${steps.length}${i === 0 ? '' : `, once step ${i} is in effect on every server`}`;
-  return section(
-    { text: 'Rollout', detail: `for ${place}` },
-    steps.map((step, i) => code(step, steps.length === 1 ? '' : labelOf(i))),
-    text(how.join(' '), 'soft'),
-  );
-}
-
-function changeSection({ request, description: { place, rollout }, change }: SystemAdvice): Block | null {
-  const [worst] = change.map(({ spurious }) => spurious).sort((a, b) => b.perDay - a.perDay);
-  if (worst === undefined) return null;
-  const observed = request.evidence?.observed;
-  const rate = observed ? spuriousWithSource(worst, observed) : predictedPerDay(worst.perDay);
-  const risk = `Spurious elections during the rollout: ${observed?.perDay === worst.perDay && worst.perDay > 0 ? 'up to the ' : ''}${rate}.`;
-  return rolloutSection(
-    place,
-    change.map(({ setting }) => setting.text),
-    [rollout, risk],
-  );
-}
-
-export function systemSection(
-  { description: { name, validation, notes } }: SystemAdvice,
-  ...more: readonly (Block | null)[]
-): Section | null {
-  return section(`About ${name}`, text([validation, ...notes], 'soft'), more);
 }

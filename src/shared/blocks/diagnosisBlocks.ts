@@ -17,7 +17,7 @@ import {
   timeInWords,
 } from '../diagnosis/words';
 import { optionsInWords } from '../systems/system';
-import { rolloutSection } from './adviceBlocks';
+import { rolloutSection } from './systemAdviceBlocks';
 import { blocksOf, code, facts, list, quote, section, text, type Block } from './blocks';
 
 export function quotedLines(lines: readonly QuotedLine[]): Block | null {

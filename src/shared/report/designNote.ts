@@ -1,11 +1,6 @@
 import { plural } from '../basics/format';
-import {
-  assumptionSection,
-  environmentInWords,
-  judgedSettings,
-  systemSection,
-  verdictBlocks,
-} from '../blocks/adviceBlocks';
+import { assumptionSection, environmentInWords } from '../blocks/adviceBlocks';
+import { judgedSettings, systemSection, verdictBlocks } from '../blocks/systemAdviceBlocks';
 import { facts, figure, numbers, section, text, type Block, type Parts } from '../blocks/blocks';
 import { goalsInWords } from '../blocks/designBlocks';
 import { siteSections } from '../blocks/siteBlocks';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Check, ChevronDown, Copy, FileSearch, Radio, Server } from '@lucide/vue';
 import { computed, type Component } from 'vue';
-import { judgedSettings } from '../../../shared/blocks/adviceBlocks';
+import { judgedSettings } from '../../../shared/blocks/systemAdviceBlocks';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import type { SystemSetting } from '../../../shared/systems/system';

@@ -1,11 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import {
-  assumptionSection,
-  judgedSettings,
-  systemSection,
-  verdictBlocks,
-} from '../../../shared/blocks/adviceBlocks';
+import { assumptionSection } from '../../../shared/blocks/adviceBlocks';
+import { judgedSettings, systemSection, verdictBlocks } from '../../../shared/blocks/systemAdviceBlocks';
 import { asFolded, folded, text } from '../../../shared/blocks/blocks';
 import { siteSections } from '../../../shared/blocks/siteBlocks';
 import { systemFigures } from '../../../shared/predict/adviceFigures';

@@ -1,11 +1,5 @@
-import {
-  adviceEvidence,
-  assumptionSection,
-  environmentInWords,
-  judgedSettings,
-  systemSection,
-  verdictBlocks,
-} from '../../../shared/blocks/adviceBlocks';
+import { adviceEvidence, assumptionSection, environmentInWords } from '../../../shared/blocks/adviceBlocks';
+import { judgedSettings, systemSection, verdictBlocks } from '../../../shared/blocks/systemAdviceBlocks';
 import { text } from '../../../shared/blocks/blocks';
 import { siteSections } from '../../../shared/blocks/siteBlocks';
 import { constantPairs } from '../../../shared/delays/places';
