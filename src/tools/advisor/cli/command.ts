@@ -39,7 +39,7 @@ import { answerTo } from './answer';
 import { configurationIn } from './configurationFlag';
 import { jittered, noteUnusedP99, ROUND_TRIP_FLAGS } from './linkFlags';
 import { adviceAsText, systemAdviceAsText } from './printedAdvice';
-import { predictionAsJson } from './printedPrediction';
+import { predictionAsJson } from './predictionJson';
 import {
   ASSUMED_FOR_SYSTEMS,
   GOAL_FLAGS,

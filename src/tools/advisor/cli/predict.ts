@@ -12,7 +12,8 @@ import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { note, print } from '../../../terminal/io/output';
 import { answerTo } from './answer';
 import { adviceAsText } from './printedAdvice';
-import { predictionAsJson, predictionAsText } from './printedPrediction';
+import { predictionAsText } from './printedPrediction';
+import { predictionAsJson } from './predictionJson';
 import { ASSUMED_FOR_SYSTEMS, QUESTION_FLAGS, typedGoal } from './questionFlags';
 
 const { nodeTimeout } = QUESTION_FLAGS;

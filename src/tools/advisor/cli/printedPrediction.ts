@@ -9,8 +9,7 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import { RETRANSMISSION_IN_WORDS } from '../../../shared/delays/retransmission';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import type { NamedFile } from '../../../shared/delays/linkFiles';
-import type { RangeAdvice, Recommendation } from '../../../shared/predict/advice';
-import type { EveryField } from '../../../shared/predict/description';
+import type { RangeAdvice } from '../../../shared/predict/advice';
 import {
   isAssumedHeartbeat,
   NO_LOST_HEARTBEAT,
@@ -24,15 +23,12 @@ import {
 import { constantPairs, linkDelays } from '../../../shared/delays/places';
 import { siteLossWarning } from '../../../shared/delays/siteLoss';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
-import { improvementsAsJson } from '../../../shared/predict/improvement';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import type { RateCaveats } from '../../../shared/predict/rateCaveats';
-import type { CoreOnly } from '../../../shared/predict/unpredicted';
 import { NO_DEADLINE } from '../../../shared/predict/unstatedTraits';
 import { stating } from '../../../shared/cluster/traits';
 import { whoWins, type WhoWins } from '../../../shared/results/whoWins';
-import { winnersOf } from '../../../shared/results/wins';
 import { switchesInWords } from '../../../shared/settings/assumptions';
 import { isNone } from '../../../shared/delays/distribution';
 import {
@@ -52,14 +48,13 @@ import {
   type PredictQuestion,
   type SimulatedCrashes,
 } from '../../../shared/predict/prediction';
-import { ASSUMED_STALLS, type MachineSettings } from '../../../shared/cluster/machineSettings';
+import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import { timedFailureOf } from '../../../shared/systems/system';
 import { clusterInWords } from '../../../shared/results/runs/settingsLine';
-import { rateAsJson, summaryAsJson, winnersAsJson } from '../../../terminal/io/runSummary';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 import type { RangeAnswer } from '../computeAdvice';
 
@@ -228,7 +223,7 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
   );
 }
 
-function askedCluster({ settings, cluster: { down } }: Asked): ReturnType<typeof asExperimentFields> {
+export function askedCluster({ settings, cluster: { down } }: Asked): ReturnType<typeof asExperimentFields> {
   return asExperimentFields(settings, { down });
 }
 
@@ -278,56 +273,4 @@ function ideals(settings: ClusterSettings): string[] {
   return [
     `Messages take no time in a simulation; on loopback they take about ${LOOPBACK_ONE_WAY_MS} ms (--latency ${LOOPBACK_ONE_WAY_MS}).`,
   ];
-}
-
-type WithoutFlag = CoreOnly | 'synchronisedHeartbeat';
-
-/** Formats a prediction as JSON. The `simulated` part has the same keys as the summary of a measurement. */
-export function predictionAsJson(
-  { theory, assumptions, simulated, spurious }: Prediction,
-  asked: Asked,
-  answer: (RangeAnswer & Recommendation) | null,
-): string {
-  const { cluster, settings, system, seed, typed, caveats } = asked;
-  const { persist, timerNoise, timerQuantumMs, timerPhase, down } = cluster;
-  const inputs = {
-    system,
-    cluster: settings,
-    persist: typed.has('persist') || !isNone(persist) ? persist : undefined,
-    timerNoise: typed.has('timerNoise') ? timerNoise : undefined,
-    candidateTimeout: cluster.candidateTimeout ?? undefined,
-    leader: cluster.leader,
-    down: down.length > 0 ? down : undefined,
-    timerQuantumMs: timerQuantumMs > 0 ? timerQuantumMs : undefined,
-    timerPhase: typed.has('timerPhase') ? timerPhase : undefined,
-    stalls: cluster.assumed.stalls ? undefined : cluster.stalls,
-    writesPerSecond: typed.has('writeRate') ? cluster.writesPerSecond : undefined,
-  } satisfies { cluster: unknown } & EveryField<
-    Exclude<keyof ClusterSettings, keyof MachineSettings> | WithoutFlag
-  >;
-  const result = {
-    ...inputs,
-    theory: { ...theory, assumptions },
-    simulated: simulated && {
-      seed,
-      ...summaryAsJson(simulated.summary),
-      ...winnersAsJson(winnersOf(askedCluster(asked), simulated.summary)),
-      capped: simulated.summary.capped,
-      lostTermRate: simulated.lostTermRate && rateAsJson(simulated.lostTermRate),
-    },
-    ...caveats,
-    spurious: spurious.rate && { ...spurious.rate, basis: spurious.basis },
-    ...(answer === null ? { recommendation: null, improvements: [] } : recommendationKeys(answer)),
-  };
-  return JSON.stringify(result, null, 2);
-}
-
-function recommendationKeys(answer: RangeAnswer & Recommendation) {
-  const { request, verified, improvements, timing: _timing, binds: _binds, ...recommendation } = answer;
-  const { goal, statedGoals = [] } = request;
-  return {
-    recommendation: { ...recommendation, tradeParts: undefined },
-    improvements: improvementsAsJson(improvements, answer.recommended),
-    ...(statedGoals.length > 0 && { goal, statedGoals, verified }),
-  };
 }
