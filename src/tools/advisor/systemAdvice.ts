@@ -14,7 +14,8 @@ import { binding, otherGoals } from './goals';
 import { guidanceOf } from './guidance';
 import { leadersAdvice } from './leaders';
 import { SystemJudge } from './systemJudge';
-import { checkInWords, verdictOf } from './verdict';
+import { verdictOf } from './verdict';
+import { checkInWords } from './verify';
 import { givenUp, warningsOf, type Finding } from './warnings';
 import { systemAssumptions } from './words';
 

@@ -1,23 +1,15 @@
 import { byAudience, flagHint } from '../../shared/basics/audience';
 import {
-  boundsInWords,
   count,
   duration,
   inSeries,
-  interval,
   percent,
   perDay,
   plural,
   rangeInWords,
   threeDigits,
 } from '../../shared/basics/format';
-import {
-  DEFAULT_GOAL,
-  FAILOVER_GOALS,
-  valueOf,
-  type GoalName,
-  type Verification,
-} from '../../shared/predict/advice';
+import { DEFAULT_GOAL, valueOf } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, spuriousWithSource } from '../../shared/predict/adviceFigures';
 import {
   curedInstabilities,
@@ -42,6 +34,7 @@ import { namesOf } from './configuration/mixedSettings';
 import { isOnlyIfStallsRecur } from './recurrence';
 import { slowDiskWarning } from './slowDisk';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
+import { intervalOf } from './verify';
 
 type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'> & {
   /** Whether the only advice is to make the servers' settings equal. */
@@ -110,23 +103,6 @@ function explain(finding: Finding): Explained {
   const change = changed(finding);
   const onPreVote = addsPreVote(finding.advised.setting, finding.present.setting) ? [WHY_PRE_VOTE] : [];
   return { ...change, why: [...change.why, ...onPreVote, ...undecided(finding, 'the recommended settings')] };
-}
-
-/** Describes the check of the advised setting, the only part of the advice that follows the seed. */
-export function checkInWords(check: Verification, advised: Verification, seed: number): string {
-  const differing = FAILOVER_GOALS.filter((name) => {
-    const [a, b] = [check[name], advised[name]];
-    return (a.low ?? Infinity) > (b.high ?? Infinity) || (b.low ?? Infinity) > (a.high ?? Infinity);
-  });
-  const outcome =
-    differing.length === 0 ? 'agree' : `give ${inSeries(differing.map((name) => intervalOf(name, check)))}`;
-  return `All settings are simulated on the same fixed random numbers. The seed (${seed}) selects only ${count(check.elections)} further crashes, which check the result and ${outcome}.`;
-}
-
-function intervalOf(name: GoalName, { p99DowntimeMs, splitVotes }: Verification): string {
-  return name === 'splitVotes'
-    ? `split votes ${interval(splitVotes)}`
-    : `p99 downtime ${boundsInWords(p99DowntimeMs, duration) ?? 'beyond the time limit'}`;
 }
 
 /** Returns one sentence for each goal whose limit lies within the advised setting's confidence interval. */

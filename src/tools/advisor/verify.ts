@@ -1,4 +1,11 @@
-import { goalVerdict, type AdviceGoal, type Verification } from '../../shared/predict/advice';
+import { boundsInWords, count, duration, inSeries, interval } from '../../shared/basics/format';
+import {
+  FAILOVER_GOALS,
+  goalVerdict,
+  type AdviceGoal,
+  type GoalName,
+  type Verification,
+} from '../../shared/predict/advice';
 import { wilson } from '../../shared/basics/proportion';
 import { quantile, quantileInterval } from '../../shared/basics/quantile';
 
@@ -32,4 +39,21 @@ export function verificationOf(
 /** Gives a verification the p99 downtime of the leader that decides the downtime goal. */
 export function withDowntimeOf({ p99DowntimeMs, verdicts }: Verification, shown: Verification): Verification {
   return { ...shown, p99DowntimeMs, verdicts: { ...shown.verdicts, p99DowntimeMs: verdicts.p99DowntimeMs } };
+}
+
+/** Describes the check of the advised setting, the only part of the advice that follows the seed. */
+export function checkInWords(check: Verification, advised: Verification, seed: number): string {
+  const differing = FAILOVER_GOALS.filter((name) => {
+    const [a, b] = [check[name], advised[name]];
+    return (a.low ?? Infinity) > (b.high ?? Infinity) || (b.low ?? Infinity) > (a.high ?? Infinity);
+  });
+  const outcome =
+    differing.length === 0 ? 'agree' : `give ${inSeries(differing.map((name) => intervalOf(name, check)))}`;
+  return `All settings are simulated on the same fixed random numbers. The seed (${seed}) selects only ${count(check.elections)} further crashes, which check the result and ${outcome}.`;
+}
+
+export function intervalOf(name: GoalName, { p99DowntimeMs, splitVotes }: Verification): string {
+  return name === 'splitVotes'
+    ? `split votes ${interval(splitVotes)}`
+    : `p99 downtime ${boundsInWords(p99DowntimeMs, duration) ?? 'beyond the time limit'}`;
 }
