@@ -10,7 +10,7 @@ import type { OpenRun } from './openRun';
 import { readTrialRows } from './readTrials';
 import { repeatsAmong } from './repeatedTrials';
 import { SWEEP_COLUMN } from './settingColumns';
-import type { TrialRow } from './trialsCsv';
+import type { TrialRow } from './trialReader';
 
 /** A run among several, with the numbers of its trials that count for another of them. */
 export interface CountedRun extends OpenRun {

@@ -24,7 +24,8 @@ import { experimentInField, type ExperimentCopy } from './experimentField';
 import { otherSettingsIn, withOtherSettings } from './otherSettings';
 import type { SettingFields } from './rowsOfRun';
 import { APPENDED_COLUMNS, INNER_COLUMNS, OTHER_SETTINGS_COLUMN } from './settingColumns';
-import { asWritten, plainValue, type TrialRow } from './trialsCsv';
+import { asWritten } from './trialsCsv';
+import { plainValue, type TrialRow } from './trialReader';
 
 /** Tolerance for comparing imported numbers, which spreadsheets round to about ten digits. */
 const RELATIVE_TOLERANCE = 1e-6;

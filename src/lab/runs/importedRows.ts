@@ -11,7 +11,7 @@ import { NOT_IN_COMPACT } from '../../shared/results/trialColumns';
 import { missingCompactColumns } from './compactColumns';
 import { columnNames, quotedRows, wholeLines, withLineFeeds } from './csvLines';
 import { foreignCsv } from './foreignCsv';
-import { missingColumns, TrialReader, type TrialRow } from './trialsCsv';
+import { missingColumns, TrialReader, type TrialRow } from './trialReader';
 import { requirePossibleTimes } from './trialTimes';
 
 export type TextPieces = AsyncIterable<string> | Iterable<string>;

@@ -6,7 +6,7 @@ import { foreignCsv } from './foreignCsv';
 import type { StoredTrial } from '../../shared/results/trialRecord';
 import { wholeLines } from './csvLines';
 import { isSystemError, RUN_FILES } from './folder';
-import { TrialReader, type TrialRow } from './trialsCsv';
+import { TrialReader, type TrialRow } from './trialReader';
 
 /** Read buffer size: a few hundred rows, so that parsing blocks the event loop for only a few milliseconds. */
 const READ_BYTES = 1 << 16;

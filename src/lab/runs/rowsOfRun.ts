@@ -3,7 +3,7 @@ import { LabError } from '../../shared/basics/errors';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import { partName, withJoinedExperiment } from '../../shared/migrations/experimentParts';
 import { DEFAULT_CONDITIONS_LABEL, OTHER_SETTINGS_COLUMN } from './settingColumns';
-import { plainValue, type TrialRow } from './trialsCsv';
+import { plainValue, type TrialRow } from './trialReader';
 
 /** Non-empty values of a run's setting columns by column name, each with the line where it first appears. */
 export type SettingFields = ReadonlyMap<string, { readonly text: string; readonly line: number }>;

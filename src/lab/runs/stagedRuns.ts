@@ -8,7 +8,8 @@ import { SummaryBuilder } from '../trial/summary';
 import { appendTo, isCellId } from './folder';
 import { RowsOfRun } from './rowsOfRun';
 import { SWEEP_COLUMN, INNER_COLUMNS, WITHOUT_SETTINGS } from './settingColumns';
-import { recordsHeader, type TrialRow } from './trialsCsv';
+import { recordsHeader } from './trialsCsv';
+import type { TrialRow } from './trialReader';
 import { TrialWriter } from './trialWriter';
 
 /**

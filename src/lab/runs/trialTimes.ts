@@ -3,7 +3,7 @@ import { LabError } from '../../shared/basics/errors';
 import { PAST_CAP_MS } from '../../shared/migrations/trials';
 import type { TrialField } from '../../shared/results/trialColumns';
 import { toMicroseconds } from './csvLines';
-import type { TrialRow } from './trialsCsv';
+import type { TrialRow } from './trialReader';
 
 /** This file finds times in an imported row that no trial can have, because a spreadsheet has misread them. */
 

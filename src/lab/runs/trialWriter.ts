@@ -3,7 +3,7 @@ import { splitVoteOf } from '../../shared/results/trialColumns';
 import type { StoredTrial } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
 import { END_COLUMN_NAMES, followingFields, withFailureFields, type RowSettings } from './settingColumns';
-import type { TrialRow } from './trialsCsv';
+import type { TrialRow } from './trialReader';
 
 const TYPICAL_ROW_BYTES = 320;
 const VERSION_AT = END_COLUMN_NAMES.indexOf(VERSION_COLUMN);

@@ -11,7 +11,8 @@ import {
   type RowSettings,
   type RunSettings,
 } from './settingColumns';
-import { TrialReader, TRIALS_COLUMN_NAMES, TRIALS_HEADER } from './trialsCsv';
+import { TRIALS_COLUMN_NAMES, TRIALS_HEADER } from './trialsCsv';
+import { TrialReader } from './trialReader';
 import { TrialWriter } from './trialWriter';
 import { writeWhole } from './wholeFile';
 

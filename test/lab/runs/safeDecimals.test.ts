@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CsvBuffer } from '../../../src/lab/runs/csvBuffer';
-import { parseTrials, recordsHeader } from '../../../src/lab/runs/trialsCsv';
+import { recordsHeader } from '../../../src/lab/runs/trialsCsv';
+import { parseTrials } from '../../../src/lab/runs/trialReader';
 import { csvRows, withSafeDecimals } from '../../../src/shared/basics/csv';
 import { trialWith } from '../trial/trials';
 import { formatTrials } from './recordsCsv';

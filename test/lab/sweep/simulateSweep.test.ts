@@ -2,7 +2,7 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { parseTrials } from '../../../src/lab/runs/trialsCsv';
+import { parseTrials } from '../../../src/lab/runs/trialReader';
 import { readSweepReport, sweepReportPage } from '../../../src/lab/report/sweepReport';
 import { loadRun } from '../../../src/lab/runs/library';
 import type { Spawner } from '../../../src/lab/spawn/spawner';
