@@ -1,6 +1,7 @@
 import { constants } from 'node:os';
 import { RunCatalog } from '../lab/runs/catalog';
-import { isSystemError, isThere, runFolderOf } from '../lab/runs/folder';
+import { runFolderOf } from '../lab/runs/folder';
+import { isSystemError, isThere } from '../lab/runs/fileCalls';
 import { headOf, requireRun } from '../lab/runs/library';
 import { openRun } from '../lab/runs/openRun';
 import { runsIn } from '../lab/runs/runSource';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { LabError, messageOf } from '../shared/basics/errors';
 import { isInMemory, makeDataFolderIn, removeAbandonedIn } from '../lab/cluster/dataFolder';
-import { isSystemError } from '../lab/runs/folder';
+import { isSystemError } from '../lab/runs/fileCalls';
 import { removeAbandonedData } from '../lab/runs/nodeData';
 import { sweepsFolderFor } from '../lab/sweep/sweepFiles';
 

@@ -5,7 +5,7 @@ import { removePath } from '../../node/storage/busyFiles';
 import { cached } from '../../shared/basics/cache';
 import { SerialQueue } from '../../shared/basics/serialQueue';
 import { lockFolder, unlock } from '../basics/folderLock';
-import { cannotWrite } from './folder';
+import { cannotWrite } from './fileCalls';
 
 /** Wait before breaking an edit lock, ms. Edits are brief, so a lock held this long is taken to be abandoned. */
 const ABANDONED_MS = 10_000;

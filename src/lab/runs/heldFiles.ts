@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isHeldOpen } from './folder';
+import { isHeldOpen } from './fileCalls';
 
 /** Pause between tries to write a held file, ms. */
 const RETRY_MS = 500;

@@ -9,7 +9,8 @@ import { startOfImport, type ImportRequest } from '../../shared/results/runs/run
 import { writeAbout } from './about';
 import { keepDigest } from './digestFile';
 import { experimentOfTrials, type RecoveredExperiment } from './experimentOfTrials';
-import { appendTo, nameIn, RUN_FILES } from './folder';
+import { nameIn, RUN_FILES } from './folder';
+import { appendTo } from './fileCalls';
 import { importedRows, type TextPieces } from './importedRows';
 import { formatJson } from './jsonFile';
 import { readTrialRows } from './readTrials';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
-import { cannotWrite, isSystemError } from './folder';
+import { cannotWrite, isSystemError } from './fileCalls';
 import type { FileContent } from './wholeFile';
 
 const STAGING_PREFIX = 'raft-lab-export-';

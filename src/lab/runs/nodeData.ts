@@ -3,7 +3,8 @@ import { lstat, readdir, rmdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { inSlices } from '../basics/inSlices';
 import { makeDataFolderIn, NODES_FOLDER, removeAbandonedIn } from '../cluster/dataFolder';
-import { cannotWrite, isResultId } from './folder';
+import { isResultId } from './folder';
+import { cannotWrite } from './fileCalls';
 import { isResult } from './recognise';
 
 /** Matches folders made by the `reproduce` command, which hold their runs in subfolders. */

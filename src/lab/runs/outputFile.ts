@@ -1,7 +1,7 @@
 import { constants, type Stats } from 'node:fs';
 import { access, readlink, realpath, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { cannotWrite, isSystemError } from './folder';
+import { cannotWrite, isSystemError } from './fileCalls';
 import { writeInPlace } from './inPlaceFile';
 import { writeWhole, type FileContent } from './wholeFile';
 

@@ -5,7 +5,8 @@ import { LabError } from '../../shared/basics/errors';
 import { foreignCsv } from './foreignCsv';
 import type { StoredTrial } from '../../shared/results/trialRecord';
 import { wholeLines } from './csvLines';
-import { isSystemError, RUN_FILES } from './folder';
+import { RUN_FILES } from './folder';
+import { isSystemError } from './fileCalls';
 import { TrialReader, type TrialRow } from './trialReader';
 
 /** Read buffer size: a few hundred rows, so that parsing blocks the event loop for only a few milliseconds. */

@@ -3,7 +3,7 @@ import { LabError } from '../../shared/basics/errors';
 import { capitalised } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
 import { isHeld, lockFolder, locksIn, type FolderLock } from '../basics/folderLock';
-import { cannotWrite, isSystemError } from './folder';
+import { cannotWrite, isSystemError } from './fileCalls';
 
 export type ResultKind = 'run' | 'sweep';
 

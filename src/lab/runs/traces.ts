@@ -13,7 +13,8 @@ import { trialRecordSchema } from '../../shared/results/trialColumns';
 import { factSchema } from '../../shared/cluster/facts';
 import { nodeIdSchema } from '../../shared/basics/ids';
 import type { TrialTrace } from '../../shared/results/trace';
-import { cannotWrite, isCellId, isSystemError, runFolderOf } from './folder';
+import { isCellId, runFolderOf } from './folder';
+import { cannotWrite, isSystemError } from './fileCalls';
 import type { HeldFiles } from './heldFiles';
 import { writeWhole } from './wholeFile';
 

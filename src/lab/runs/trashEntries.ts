@@ -1,7 +1,8 @@
 import { readdir, readlink, realpath } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { isLockName } from '../basics/folderLock';
-import { isFolderName, isSystemError, isThere, TRASH, withSuffix } from './folder';
+import { isFolderName, TRASH, withSuffix } from './folder';
+import { isSystemError, isThere } from './fileCalls';
 import { contentsOf, type Contents } from './ownFiles';
 import { isResult } from './recognise';
 import { isBeingWritten, type ResultKind } from './resultLock';

@@ -3,15 +3,8 @@ import { basename, join } from 'node:path';
 import { renameFile } from '../../node/storage/busyFiles';
 import { LabError } from '../../shared/basics/errors';
 import { unlock } from '../basics/folderLock';
-import {
-  cannotWrite,
-  isThere,
-  madeFresh,
-  removeRunFolder,
-  runIdOf,
-  TRASH,
-  type NewRunFolder,
-} from './folder';
+import { removeRunFolder, runIdOf, TRASH, type NewRunFolder } from './folder';
+import { cannotWrite, isThere, madeFresh } from './fileCalls';
 import { lockResult } from './resultLock';
 import { trashTokenOf } from './trashEntries';
 

@@ -4,7 +4,7 @@ import { lstat, open, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { copyAccess, copyPermissions } from './fileAccess';
-import { cannotWrite } from './folder';
+import { cannotWrite } from './fileCalls';
 
 /** Matches the temporary file of a write, which remains if the process is killed. */
 export const PART_NAME = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\.part$/;

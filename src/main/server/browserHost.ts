@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
-import { isSystemError } from '../../lab/runs/folder';
+import { isSystemError } from '../../lab/runs/fileCalls';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { OFFER_PATH } from '../../shared/results/export';
 import type { Destination, FileTransfer } from '../../service/windows/fileTransfer';

@@ -6,7 +6,7 @@ import type { Scenario } from '../../shared/scenario/scenario';
 import { parseScenario } from './scenarioFile';
 import type { ScenarioInfo, ScenarioList } from '../../shared/scenario/scenarioInfo';
 import { fewAtOnce } from '../../lab/runs/fewAtOnce';
-import { isSystemError } from '../../lab/runs/folder';
+import { isSystemError } from '../../lab/runs/fileCalls';
 
 /** The folders of the bundled and the user's scenarios. They coincide when Raft Lab runs from its own folder. */
 export interface ScenarioFolders {
