@@ -1,13 +1,11 @@
 import {
-  timingAt,
-  DEFAULT_TIMEOUTS,
   goalsInForce,
-  timeoutsOf,
   type Advice,
   type AdvicePoint,
   type AdviceRequest,
   type Recommendation,
 } from '../../src/shared/predict/advice';
+import { timingAt, DEFAULT_TIMEOUTS, timeoutsOf } from '../../src/shared/predict/timeouts';
 import { settingInWords } from '../../src/shared/predict/adviceFigures';
 import { wilson } from '../../src/shared/basics/proportion';
 

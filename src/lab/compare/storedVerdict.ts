@@ -4,7 +4,7 @@ import { sameDesign } from '../../shared/pools/design';
 import type { Labelled } from '../../shared/pools/designNames';
 import { verdictOnDesigns } from '../../shared/pools/designVerdict';
 import type { JudgedDesign } from '../../shared/pools/hardwareWords';
-import { withTimeouts, type Timeouts } from '../../shared/predict/advice';
+import { withTimeouts, type Timeouts } from '../../shared/predict/timeouts';
 import type { Goals } from '../../shared/predict/goals';
 import type { Verdict } from '../../shared/verdict/verdict';
 import { calculate } from '../predict/predict';

@@ -1,6 +1,6 @@
 import type { Experiment } from '../../shared/experiment/experiment';
 import { isAdvisedOnLive, setupOf } from '../../shared/pools/setup';
-import type { Timeouts } from '../../shared/predict/advice';
+import type { Timeouts } from '../../shared/predict/timeouts';
 import { clusterQuestion } from '../../shared/predict/adviceInputs';
 import { describeCluster } from '../../shared/predict/description';
 import type { Goals } from '../../shared/predict/goals';

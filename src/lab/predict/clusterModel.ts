@@ -3,7 +3,7 @@ import { cached, LruCache, once } from '../../shared/basics/cache';
 import { canonical } from '../../shared/basics/same';
 import { preferredNodes } from '../../shared/cluster/nodeTimeouts';
 import { activeTraits, withTraits } from '../../shared/cluster/traits';
-import { DEFAULT_TIMEOUTS, withTimeouts, type Timeouts } from '../../shared/predict/advice';
+import { DEFAULT_TIMEOUTS, withTimeouts, type Timeouts } from '../../shared/predict/timeouts';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import type { ElectionRules } from '../../shared/systems/elections';
 import { electionRules, sendsWrites, stabilityRules } from './electionRules';

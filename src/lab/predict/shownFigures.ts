@@ -7,12 +7,12 @@ import { splitFormula } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
 import {
   ASSUMED_WRITES_PER_SECOND,
-  withTimeouts,
   type AdvicePoint,
   type BadDay,
   type FailoverFigures,
   type GoalDowntime,
 } from '../../shared/predict/advice';
+import { withTimeouts } from '../../shared/predict/timeouts';
 import { busyAndIdle, withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';

@@ -4,7 +4,8 @@ import { formatDistribution, type Distribution } from '../../shared/delays/distr
 import { lossOf, type NamedFile } from '../../shared/delays/linkFiles';
 import { hasLatencyLink } from '../../shared/delays/places';
 import { defaultHeartbeatMs, simulationOf } from '../../shared/experiment/liveSettings';
-import { withTimeouts, type RangeAdvice } from '../../shared/predict/advice';
+import type { RangeAdvice } from '../../shared/predict/advice';
+import { withTimeouts } from '../../shared/predict/timeouts';
 import type { ClusterDescription } from '../../shared/predict/description';
 import { flagOf, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { flagWords, longDelaysOf, shellLine } from './measureCommand';

@@ -4,7 +4,7 @@ import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { statementOf } from '../../shared/experiment/liveSettings';
 import { isAdvisedOnLive } from '../../shared/pools/setup';
-import { timeoutsOf, withTimeouts, type Timeouts } from '../../shared/predict/advice';
+import { timeoutsOf, withTimeouts, type Timeouts } from '../../shared/predict/timeouts';
 import { describeExperiment } from '../../shared/predict/description';
 import { gridSize } from '../../shared/sweep/grid';
 import { rangeAxis } from '../../shared/sweep/preferredCells';

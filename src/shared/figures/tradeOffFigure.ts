@@ -2,14 +2,13 @@ import { count, duration, percent, perDay, rangeInWords } from '../basics/format
 import {
   GOAL_NAMES,
   goalsInForce,
-  timingAt,
   valueOf,
   type AdviceGoal,
   type AdvicePoint,
   type AdviceRequest,
   type GoalName,
-  type Timeouts,
 } from '../predict/advice';
+import { timingAt, type Timeouts } from '../predict/timeouts';
 import { inUnit, leaderInWords } from '../predict/adviceFigures';
 import { failureCasesInWords } from '../predict/failureCase';
 import type { TradeOff, TradePoint } from '../predict/tradeOff';

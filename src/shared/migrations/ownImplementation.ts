@@ -2,7 +2,7 @@ import { same } from '../basics/same';
 import { FIRST_SETTINGS } from '../cluster/settings';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import type { Preferences } from '../contract/preferences';
-import { timeoutsOf } from '../predict/advice';
+import { timeoutsOf } from '../predict/timeouts';
 import { adviceEnvironmentOf } from '../predict/adviceEnvironment';
 import { describeCluster } from '../predict/description';
 import { USUAL_GOALS, type Goals } from '../predict/goals';

@@ -5,7 +5,7 @@ import { activeTraits, withTraits } from '../cluster/traits';
 import { roundTripsInUse, tableOf, type Places } from '../delays/places';
 import type { Experiment } from '../experiment/experiment';
 import { asExperimentFields, restated, statementOf } from '../experiment/liveSettings';
-import { DEFAULT_TIMEOUTS, withTimeouts } from '../predict/advice';
+import { DEFAULT_TIMEOUTS, withTimeouts } from '../predict/timeouts';
 import { NO_FAULTS, setupKey, type Setup } from './setup';
 
 /**

@@ -2,7 +2,7 @@ import { rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { medianOf } from '../delays/delayTail';
 import { predictedWrite } from '../experiment/chargedWrites';
-import { timeoutsOf } from '../predict/advice';
+import { timeoutsOf } from '../predict/timeouts';
 import { measuredFigures, type JudgedRange } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
 import { doubtOn } from '../predict/doubtfulTrials';

@@ -7,7 +7,7 @@ import type { Proportion } from '../basics/estimates';
 import { MAX_NODES, type NodeId } from '../basics/ids';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
 import { stallsSchema, writeRateSchema } from '../cluster/machineSettings';
-import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type CommonSettings, type Timing } from '../cluster/settings';
+import type { Timing } from '../cluster/settings';
 import { traitsShape } from '../cluster/traits';
 import type { Estimate } from '../results/runs/comparison';
 import { systemIdSchema } from '../systems';
@@ -16,6 +16,7 @@ import type { FailureCase } from './failureCase';
 import type { FirstFix } from './firstFix';
 import type { RateCaveats } from './rateCaveats';
 import type { WithoutTraits } from './unstatedTraits';
+import { timeoutsSchema, type Timeouts } from './timeouts';
 
 /** The goals that recommended timeouts must meet. Each limit is the highest acceptable value. */
 export const adviceGoalSchema = z.strictObject({
@@ -78,26 +79,6 @@ export type AdviceEnvironment = z.infer<typeof adviceEnvironmentSchema>;
 export const HEADROOM = 1.2;
 
 export const ASSUMED_WRITES_PER_SECOND = 10;
-
-const timeoutMs = z.number().min(1).max(MAX_TIMEOUT_MS);
-/** An election timeout range with its heartbeat interval. */
-export const timeoutsSchema = z
-  .strictObject({ minMs: timeoutMs, maxMs: timeoutMs, heartbeatMs: z.number().min(0.5).max(MAX_TIMEOUT_MS) })
-  .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum election timeout must not exceed the maximum');
-export type Timeouts = z.infer<typeof timeoutsSchema>;
-
-/** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
-export type MinAndHeartbeat = Omit<Timeouts, 'maxMs'>;
-
-export function timeoutsOf({
-  electionTimeoutMinMs,
-  electionTimeoutMaxMs,
-  heartbeatMs,
-}: Omit<Timing, 'candidateTimeout'>): Timeouts {
-  return { minMs: electionTimeoutMinMs, maxMs: electionTimeoutMaxMs, heartbeatMs };
-}
-
-export const DEFAULT_TIMEOUTS = timeoutsOf(DEFAULT_SETTINGS);
 
 export const adviceRequestSchema = z.strictObject({
   goal: adviceGoalSchema,
@@ -190,17 +171,6 @@ export interface Outlook extends FailoverFigures {
 export interface AdvicePoint extends Timeouts {
   readonly outlook: Outlook;
   readonly feasible: boolean;
-}
-
-export function timingAt(
-  { minMs, maxMs, heartbeatMs }: Timeouts,
-  { preVote, checkQuorum }: Pick<AdviceEnvironment, 'preVote' | 'checkQuorum'>,
-): Timing {
-  return { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs, preVote, checkQuorum };
-}
-
-export function withTimeouts<T extends CommonSettings>(settings: T, timeouts: Timeouts): T {
-  return { ...settings, ...timingAt(timeouts, settings) };
 }
 
 export const GOAL_NAMES = ['p99DowntimeMs', 'spuriousPerDay', 'splitVotes', 'heartbeatsPerSecond'] as const;

@@ -11,7 +11,6 @@ import { SYSTEMS } from '../systems';
 import { diskCanDepose } from '../systems/elections';
 import { timedFailureOf } from '../systems/system';
 import {
-  DEFAULT_TIMEOUTS,
   GOAL_NAMES,
   goalsInForce,
   meets,
@@ -23,8 +22,8 @@ import {
   type GoalName,
   type SpuriousRate,
   type GoalVerdict,
-  type Timeouts,
 } from './advice';
+import { DEFAULT_TIMEOUTS, type Timeouts } from './timeouts';
 import { usesWriteRate } from '../cluster/settings';
 import { stating } from '../cluster/traits';
 import { unstatedTraits } from './unstatedTraits';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { QuantileInterval } from '../basics/estimates';
 import { MAX_TIMEOUT_MS } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
-import type { Timeouts } from './advice';
+import type { Timeouts } from './timeouts';
 import { recommendRequestSchema } from './prediction';
 
 export const curveRequestSchema = z.strictObject({

@@ -10,7 +10,8 @@ import {
 } from '../cluster/stuckFailures';
 import { sitesOf } from '../delays/places';
 import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
-import type { AdvicePoint, Change, FailoverFigures, Improvement, Timeouts } from './advice';
+import type { AdvicePoint, Change, FailoverFigures, Improvement } from './advice';
+import type { Timeouts } from './timeouts';
 import { settingInWords } from './adviceFigures';
 import type { CauseName } from './causes';
 import { exceedsBeyondChance } from './measuredRanges';

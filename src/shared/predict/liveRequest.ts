@@ -1,6 +1,7 @@
 import { mostPerSecond } from '../cluster/load';
 import type { WantedCluster } from '../cluster/wantedCluster';
-import { timeoutsOf, type AdviceRequest } from './advice';
+import type { AdviceRequest } from './advice';
+import { timeoutsOf } from './timeouts';
 import { adviceEnvironmentOf } from './adviceEnvironment';
 import { withSiteSources } from './adviceLinks';
 import { describeCluster, withoutLoad } from './description';

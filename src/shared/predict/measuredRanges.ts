@@ -1,4 +1,5 @@
-import type { GoalName, Timeouts } from './advice';
+import type { GoalName } from './advice';
+import type { Timeouts } from './timeouts';
 import type { Risks } from './stability';
 import { SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';

@@ -1,4 +1,4 @@
-import type { MinAndHeartbeat, Timeouts } from './advice';
+import type { MinAndHeartbeat, Timeouts } from './timeouts';
 
 export function isSameMinAndHeartbeat(a: MinAndHeartbeat, b: MinAndHeartbeat): boolean {
   return a.minMs === b.minMs && a.heartbeatMs === b.heartbeatMs;

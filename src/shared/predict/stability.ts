@@ -1,5 +1,6 @@
 import type { TraitKey } from '../cluster/traits';
-import type { GoalDowntime, MinAndHeartbeat } from './advice';
+import type { GoalDowntime } from './advice';
+import type { MinAndHeartbeat } from './timeouts';
 import { failureCasesInWords, type FailureCase } from './failureCase';
 
 /** A timeout range's tolerance of pauses and slow writes. It is calculated, because leader crashes cannot show it. */

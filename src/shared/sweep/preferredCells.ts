@@ -1,6 +1,6 @@
 import { same } from '../basics/same';
 import type { Experiment } from '../experiment/experiment';
-import { timeoutsOf } from '../predict/advice';
+import { timeoutsOf } from '../predict/timeouts';
 import { doubtOn } from '../predict/doubtfulTrials';
 import { measuredFigures, type JudgedRange } from '../predict/measuredRanges';
 import { whyAllUnstable } from '../predict/stability';

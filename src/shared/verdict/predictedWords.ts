@@ -1,5 +1,6 @@
 import { asSentence, duration, rangeInWords } from '../basics/format';
-import { valueOf, type RangeAdvice, type Recommendation, type Timeouts } from '../predict/advice';
+import { valueOf, type RangeAdvice, type Recommendation } from '../predict/advice';
+import type { Timeouts } from '../predict/timeouts';
 import { leaderInWords, settingInWords } from '../predict/adviceFigures';
 import { JITTER } from '../predict/caveatWords';
 import type { FailureCase } from '../predict/failureCase';

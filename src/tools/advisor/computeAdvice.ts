@@ -5,8 +5,6 @@ import { siteLossWarning } from '../../shared/delays/siteLoss';
 import {
   FAILOVER_GOALS,
   goalsInForce,
-  timingAt,
-  withTimeouts,
   type Advice,
   type AdvicePoint,
   type AdviceRequest,
@@ -14,6 +12,7 @@ import {
   type Alternative,
   type Verification,
 } from '../../shared/predict/advice';
+import { timingAt, withTimeouts } from '../../shared/predict/timeouts';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import type { ClusterDescription } from '../../shared/predict/description';

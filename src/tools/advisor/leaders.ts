@@ -4,12 +4,8 @@ import { medianOf } from '../../shared/delays/delayTail';
 import { majorityLink, runningNodes, siteOf, type LinkedServers } from '../../shared/delays/places';
 import { siteLosses } from '../../shared/delays/siteLoss';
 import { experimentSchema } from '../../shared/experiment/experiment';
-import {
-  timeoutsOf,
-  type AdviceRequest,
-  type FailoverFigures,
-  type LeaderOutlook,
-} from '../../shared/predict/advice';
+import type { AdviceRequest, FailoverFigures, LeaderOutlook } from '../../shared/predict/advice';
+import { timeoutsOf } from '../../shared/predict/timeouts';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { crashExperiment } from '../../lab/predict/failovers/crashExperiment';

@@ -1,4 +1,5 @@
-import { DEFAULT_TIMEOUTS, goalsInForce, type AdviceRequest } from '../../shared/predict/advice';
+import { goalsInForce, type AdviceRequest } from '../../shared/predict/advice';
+import { DEFAULT_TIMEOUTS } from '../../shared/predict/timeouts';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
 import { usesWriteRate } from '../../shared/cluster/settings';

@@ -7,7 +7,7 @@ import { chooseRange } from '../../../src/lab/predict/choice/recommendRange';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';
-import { withTimeouts } from '../../../src/shared/predict/advice';
+import { withTimeouts } from '../../../src/shared/predict/timeouts';
 
 /** The judge has other random numbers than the rule. */
 const JUDGE = { elections: 20_000, seed: 7 };

@@ -11,7 +11,7 @@ import { serverIds } from '../../../src/shared/basics/ids';
 import { FAILURE_NAMES } from '../../../src/shared/cluster/failures';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { whyNotFailureIn } from '../../../src/shared/experiment/failureTrials';
-import { withTimeouts } from '../../../src/shared/predict/advice';
+import { withTimeouts } from '../../../src/shared/predict/timeouts';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';
 import { withChange } from '../../../src/shared/predict/improvement';

@@ -7,7 +7,7 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { crashExperiment } from '../../../src/lab/predict/failovers/crashExperiment';
 import { describeCluster } from '../../../src/shared/predict/description';
-import { withTimeouts } from '../../../src/shared/predict/advice';
+import { withTimeouts } from '../../../src/shared/predict/timeouts';
 
 /** The brute force uses the Raft core and other seeds, so it shares neither simulator nor random numbers with the rule. */
 const TRIALS = 5000;

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { chooseRange, recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { stabilityIn } from '../../../src/lab/predict/choice/stability';
-import { timeoutsOf, withTimeouts } from '../../../src/shared/predict/advice';
+import { timeoutsOf, withTimeouts } from '../../../src/shared/predict/timeouts';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';
 import { folderForSuite } from '../../folders';

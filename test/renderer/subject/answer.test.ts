@@ -6,7 +6,7 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
 import { withFlush } from '../../../src/shared/experiment/chargedWrites';
-import { timeoutsOf } from '../../../src/shared/predict/advice';
+import { timeoutsOf } from '../../../src/shared/predict/timeouts';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { usualSettings } from '../../../src/shared/systems/measured';

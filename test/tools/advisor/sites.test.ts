@@ -5,7 +5,7 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { p99Of } from '../../../src/shared/delays/delayTail';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
-import { timeoutsOf } from '../../../src/shared/predict/advice';
+import { timeoutsOf } from '../../../src/shared/predict/timeouts';
 import { raftLab } from '../../main/cli/raftLab';
 import { useSmallSamples } from './smallSamples';
 

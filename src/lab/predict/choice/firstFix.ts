@@ -1,5 +1,6 @@
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
-import { timeoutsOf, type AdviceGoal, type Timeouts } from '../../../shared/predict/advice';
+import type { AdviceGoal } from '../../../shared/predict/advice';
+import { timeoutsOf, type Timeouts } from '../../../shared/predict/timeouts';
 import type { CauseName } from '../../../shared/predict/causes';
 import type { ClusterDescription } from '../../../shared/predict/description';
 import type { FirstFix } from '../../../shared/predict/firstFix';

@@ -1,15 +1,8 @@
 import { roundBetween } from '../../../shared/basics/roundNumbers';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { splitFormula } from '../../../shared/cluster/splitProbability';
-import {
-  GOAL_NAMES,
-  meets,
-  room,
-  withTimeouts,
-  type AdvicePoint,
-  type MinAndHeartbeat,
-  type Timeouts,
-} from '../../../shared/predict/advice';
+import { GOAL_NAMES, meets, room, type AdvicePoint } from '../../../shared/predict/advice';
+import { withTimeouts, type MinAndHeartbeat, type Timeouts } from '../../../shared/predict/timeouts';
 import { asSimulated, busyAndIdle, type ClusterDescription } from '../../../shared/predict/description';
 import { ACCEPTED_RISKS, type AcceptedRisk } from '../../../shared/predict/failureCase';
 import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';

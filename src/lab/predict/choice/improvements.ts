@@ -7,13 +7,12 @@ import {
   GOAL_NAMES,
   goalsInForce,
   meets,
-  timeoutsOf,
-  withTimeouts,
   type AdvicePoint,
   type Change,
   type GoalName,
   type Improvement,
 } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts } from '../../../shared/predict/timeouts';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
 import type { CauseName } from '../../../shared/predict/causes';
 import type { ClusterDescription } from '../../../shared/predict/description';

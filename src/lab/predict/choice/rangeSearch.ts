@@ -1,14 +1,7 @@
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { splitFormula } from '../../../shared/cluster/splitProbability';
-import {
-  GOAL_NAMES,
-  meets,
-  withTimeouts,
-  type AdvicePoint,
-  type MinAndHeartbeat,
-  type Outlook,
-  type Timeouts,
-} from '../../../shared/predict/advice';
+import { GOAL_NAMES, meets, type AdvicePoint, type Outlook } from '../../../shared/predict/advice';
+import { withTimeouts, type MinAndHeartbeat, type Timeouts } from '../../../shared/predict/timeouts';
 import { ACCEPTED_RISKS, type AcceptedRisk } from '../../../shared/predict/failureCase';
 import { isNarrow, preferredRange } from '../../../shared/results/rangeRule';
 import type { ClusterModel } from '../clusterModel';

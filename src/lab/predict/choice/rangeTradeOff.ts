@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
-import { withTimeouts, type AdvicePoint, type Timeouts } from '../../../shared/predict/advice';
+import type { AdvicePoint } from '../../../shared/predict/advice';
+import { withTimeouts, type Timeouts } from '../../../shared/predict/timeouts';
 import { settingInWords } from '../../../shared/predict/adviceFigures';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
 import { isSameSetting } from '../../../shared/predict/sameSetting';

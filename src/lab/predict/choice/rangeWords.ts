@@ -14,13 +14,13 @@ import {
   meets,
   type AdviceGoal,
   type AdvicePoint,
-  type Timeouts,
   type BadDay,
   type GoalName,
   type Outlook,
   type RangeAdvice,
   type TradeParts,
 } from '../../../shared/predict/advice';
+import type { Timeouts } from '../../../shared/predict/timeouts';
 import {
   goalInWords,
   leaderInWords,

@@ -11,14 +11,12 @@ import {
   goalsInForce,
   MAX_LOSS,
   meets,
-  timeoutsOf,
-  withTimeouts,
   type AdvicePoint,
   type Outlook,
   type RangeAdvice,
   type Recommendation,
-  type Timeouts,
 } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/timeouts';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
 import type { ClusterDescription } from '../../../shared/predict/description';
 import { curedInstabilities, type FailureCase, type Instability } from '../../../shared/predict/failureCase';

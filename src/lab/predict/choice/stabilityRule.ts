@@ -5,13 +5,8 @@ import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import type { TraitKey } from '../../../shared/cluster/traits';
 import { decidingLink } from '../../../shared/delays/places';
 import { scaledDelay } from '../../../shared/delays/scaledDelay';
-import {
-  HEADROOM,
-  timeoutsOf,
-  type AdviceGoal,
-  type MinAndHeartbeat,
-  type Timeouts,
-} from '../../../shared/predict/advice';
+import { HEADROOM, type AdviceGoal } from '../../../shared/predict/advice';
+import { timeoutsOf, type MinAndHeartbeat, type Timeouts } from '../../../shared/predict/timeouts';
 import type { ClusterDescription } from '../../../shared/predict/description';
 import {
   ACCEPTED_RISKS,

@@ -1,6 +1,6 @@
 import { roundBetween } from '../../../shared/basics/roundNumbers';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
-import type { MinAndHeartbeat } from '../../../shared/predict/advice';
+import type { MinAndHeartbeat } from '../../../shared/predict/timeouts';
 
 /** This file lists the minimum timeouts and heartbeat intervals to try instead of the current ones. */
 

@@ -4,7 +4,7 @@ import { splitFormula } from '../../../shared/cluster/splitProbability';
 import { medianOf } from '../../../shared/delays/delayTail';
 import { typicalLink } from '../../../shared/delays/places';
 import { nextMessageMs } from '../../../shared/delays/retransmission';
-import { withTimeouts, type MinAndHeartbeat, type Timeouts } from '../../../shared/predict/advice';
+import { withTimeouts, type MinAndHeartbeat, type Timeouts } from '../../../shared/predict/timeouts';
 import {
   FLAT_FROM_SPLITS,
   preferredRange,

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { TimeoutRange } from '../../../shared/cluster/settings';
-import { timeoutsOf } from '../../../shared/predict/advice';
+import { timeoutsOf } from '../../../shared/predict/timeouts';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotValue } from '../../../shared/settings/setting';
 import { scaledHeartbeat, variedBy } from '../../state/experiments/draft';

@@ -4,7 +4,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { Pool } from '../../../shared/pools/pool';
 import { rowName } from '../../../shared/pools/rangeRows';
-import { timeoutsOf } from '../../../shared/predict/advice';
+import { timeoutsOf } from '../../../shared/predict/timeouts';
 import { rangeInWords } from '../../basics/format';
 import { NO_SPREAD } from '../../../shared/results/spread';
 import { experimentOf, sameSetup, testedByPrediction, testedOnLive } from '../../../shared/pools/setup';

@@ -1,5 +1,5 @@
 import { inSeries } from '../../../shared/basics/format';
-import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
+import { timeoutsOf, type Timeouts } from '../../../shared/predict/timeouts';
 import { curveFigure, type Curve, type CurveAxis } from './curveFigure';
 
 interface Drawn extends Pick<Curve, 'axis' | 'setup' | 'target' | 'endMs' | 'line' | 'colourOf'> {

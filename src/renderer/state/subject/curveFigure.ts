@@ -3,7 +3,7 @@ import { niceStep } from '../../../shared/basics/histogram';
 import type { Axis } from '../../../shared/figures/axis';
 import type { ColourName } from '../../../shared/figures/look';
 import type { Chart, Layer, Plot, Source } from '../../../shared/figures/plot';
-import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/timeouts';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { count, duration, percent, percentTick, plural, rangeInWords } from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';

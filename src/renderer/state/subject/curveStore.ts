@@ -7,7 +7,7 @@ import { withFlush } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
 import type { Chart } from '../../../shared/figures/plot';
 import { sameCurve } from '../../../shared/pools/design';
-import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/timeouts';
 import type { CurveLine } from '../../../shared/predict/curve';
 import { sweepSchema, withDefaultCapOfCells } from '../../../shared/sweep/sweep';
 import { whyNotSet } from '../../../shared/systems/support';

@@ -7,7 +7,7 @@ import { designVerdictInWords } from '../../../shared/pools/designVerdict';
 import { hardwareInWords } from '../../../shared/pools/hardwareWords';
 import type { Pool } from '../../../shared/pools/pool';
 import { rowNameAmong } from '../../../shared/pools/rangeRows';
-import { timeoutsOf } from '../../../shared/predict/advice';
+import { timeoutsOf } from '../../../shared/predict/timeouts';
 import { changeInWords } from '../../../shared/predict/improvement';
 import { instabilityInWords } from '../../../shared/predict/stability';
 import type { WithoutTraits } from '../../../shared/predict/unstatedTraits';

@@ -6,7 +6,7 @@ import { RECOMMENDED_COLOUR, type ColourName } from '../../../shared/figures/loo
 import { designKey, designOf, sameDesign } from '../../../shared/pools/design';
 import type { Pool } from '../../../shared/pools/pool';
 import { beyondSetup, setupKey } from '../../../shared/pools/setup';
-import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/advice';
+import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/timeouts';
 import type { Forecast } from '../../../shared/predict/forecast';
 import { improvementSentence } from '../../../shared/predict/improvement';
 import { useLabStore } from '../cluster/labStore';

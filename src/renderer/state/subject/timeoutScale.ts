@@ -1,5 +1,5 @@
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
-import type { Timeouts } from '../../../shared/predict/advice';
+import type { Timeouts } from '../../../shared/predict/timeouts';
 
 /** This file holds the scale that the timeout slider and the tuning curves share. It starts at 0. */
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { capitalised } from '../../../shared/basics/format';
 import { stating, type TraitKey } from '../../../shared/cluster/traits';
-import { timeoutsOf } from '../../../shared/predict/advice';
+import { timeoutsOf } from '../../../shared/predict/timeouts';
 import { enoughInWords, withoutTrait, type WithoutTraits } from '../../../shared/predict/unstatedTraits';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';

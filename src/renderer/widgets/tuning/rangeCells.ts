@@ -1,6 +1,7 @@
 import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
-import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
+import { deposesLeaders } from '../../../shared/predict/advice';
+import { timeoutsOf } from '../../../shared/predict/timeouts';
 import { failureCasesInWords } from '../../../shared/predict/failureCase';
 import { duration } from '../../basics/format';
 import { TERMS } from '../ui/terms';
