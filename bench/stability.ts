@@ -9,7 +9,7 @@ import { membersFor } from '../src/lab/systems/systemSpawner';
 import { MS_PER_DAY } from '../src/shared/basics/quantity';
 import { delayOfSamples, NO_DELAY } from '../src/shared/delays/distribution';
 import { experimentSchema, type Experiment } from '../src/shared/experiment/experiment';
-import { DEFAULT_GOAL, type AdviceEnvironment } from '../src/shared/predict/advice';
+import { DEFAULT_GOAL, type AdviceEnvironment } from '../src/shared/predict/adviceRequest';
 import { parseExperiment } from '../src/shared/sweep/experimentFile';
 import { LAB_PROFILES, settingsWith } from '../src/shared/systems/measured';
 import { atMost, told, type Figure } from './figure';

@@ -1,10 +1,5 @@
-import {
-  goalsInForce,
-  type Advice,
-  type AdvicePoint,
-  type AdviceRequest,
-  type Recommendation,
-} from '../../src/shared/predict/advice';
+import type { Advice, AdvicePoint, Recommendation } from '../../src/shared/predict/advice';
+import { goalsInForce, type AdviceRequest } from '../../src/shared/predict/adviceRequest';
 import { timingAt, DEFAULT_TIMEOUTS, timeoutsOf } from '../../src/shared/predict/timeouts';
 import { settingInWords } from '../../src/shared/predict/adviceFigures';
 import { wilson } from '../../src/shared/basics/proportion';

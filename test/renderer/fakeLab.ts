@@ -1,7 +1,8 @@
 import { splitProbability } from '../../src/shared/cluster/splitProbability';
 import { withFlush } from '../../src/shared/experiment/chargedWrites';
 import { FIGURE_16_LINES } from '../../src/shared/reference/figure16';
-import type { Advice, AdviceRequest } from '../../src/shared/predict/advice';
+import type { Advice } from '../../src/shared/predict/advice';
+import type { AdviceRequest } from '../../src/shared/predict/adviceRequest';
 import type { Action } from '../../src/shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../../src/shared/cluster/clientCommand';
 import type { FailureName } from '../../src/shared/cluster/failures';

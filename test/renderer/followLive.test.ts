@@ -9,7 +9,7 @@ import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/s
 import { preferencesSchema, type Preferences } from '../../src/shared/contract/preferences';
 import { durabilityOf, withFast } from '../../src/shared/experiment/chargedWrites';
 import { migratedPreferences, storedPreferencesSchema } from '../../src/shared/migrations/settings';
-import { DEFAULT_GOAL } from '../../src/shared/predict/advice';
+import { DEFAULT_GOAL } from '../../src/shared/predict/adviceRequest';
 import { inputsOf } from '../../src/shared/predict/statedEnvironment';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { cellExperiments } from '../../src/shared/sweep/grid';

@@ -9,7 +9,7 @@ import { NEW_SWEEP, withLive } from '../../src/renderer/state/experiments/liveDr
 import { SWEEP_PRESETS, sweepFor } from '../../src/renderer/state/experiments/sweepPresets';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { parsePlaces } from '../../src/shared/delays/placesText';
-import { adviceRequestSchema, DEFAULT_GOAL } from '../../src/shared/predict/advice';
+import { adviceRequestSchema, DEFAULT_GOAL } from '../../src/shared/predict/adviceRequest';
 import { timeoutsOf } from '../../src/shared/predict/timeouts';
 import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
 import { cellExperiments } from '../../src/shared/sweep/grid';

@@ -3,7 +3,7 @@ import { unreachable } from '../../shared/basics/errors';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { withLinkDelays } from '../../shared/delays/places';
 import { scaledDelay } from '../../shared/delays/scaledDelay';
-import { DEFAULT_GOAL } from '../../shared/predict/advice';
+import { DEFAULT_GOAL } from '../../shared/predict/adviceRequest';
 import { CAUSES, mainCauses, type CauseName } from '../../shared/predict/causes';
 import type { ClusterDescription } from '../../shared/predict/description';
 import type { ElectionRules } from '../../shared/systems/elections';

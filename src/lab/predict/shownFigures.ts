@@ -5,13 +5,8 @@ import { mostPerSecond } from '../../shared/cluster/load';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { splitFormula } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
-import {
-  ASSUMED_WRITES_PER_SECOND,
-  type AdvicePoint,
-  type BadDay,
-  type FailoverFigures,
-  type GoalDowntime,
-} from '../../shared/predict/advice';
+import type { AdvicePoint, BadDay, FailoverFigures, GoalDowntime } from '../../shared/predict/advice';
+import { ASSUMED_WRITES_PER_SECOND } from '../../shared/predict/adviceRequest';
 import { withTimeouts } from '../../shared/predict/timeouts';
 import { busyAndIdle, withoutLoad, type ClusterDescription } from '../../shared/predict/description';
 import { likelySplitShare } from '../../shared/predict/predictedRate';

@@ -14,13 +14,13 @@ import { hasLatencyLink } from '../delays/places';
 import { placesInWords } from '../delays/placesText';
 import {
   deposesLeaders,
-  FAILOVER_GOALS,
   type Advice,
   type AdvicePoint,
   type BadDay,
   type RangeAdvice,
   type Verification,
 } from '../predict/advice';
+import { FAILOVER_GOALS } from '../predict/adviceRequest';
 import { describeAdvised } from '../predict/adviceEnvironment';
 import { adviceFigures, settingInWords, type AdviceFigure } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';

@@ -4,7 +4,7 @@ import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { pingLossesSchema } from '../sweep/pingLosses';
 import { crashModeSchema, experimentFields, MAX_TRIALS, seedSchema } from '../experiment/fields';
 import { experimentKindSchema } from '../experiment/experimentKinds';
-import { adviceGoalSchema, adviceRequestSchema, FAILOVER_GOALS } from '../predict/advice';
+import { adviceGoalSchema, adviceRequestSchema, FAILOVER_GOALS } from '../predict/adviceRequest';
 import { loggedPausesSchema } from '../predict/evidence';
 import { goalsSchema } from '../predict/goals';
 import { delayFileSchema, statedEnvironmentSchema } from '../predict/statedEnvironment';

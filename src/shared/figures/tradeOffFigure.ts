@@ -1,13 +1,6 @@
 import { count, duration, percent, perDay, rangeInWords } from '../basics/format';
-import {
-  GOAL_NAMES,
-  goalsInForce,
-  valueOf,
-  type AdviceGoal,
-  type AdvicePoint,
-  type AdviceRequest,
-  type GoalName,
-} from '../predict/advice';
+import { GOAL_NAMES, valueOf, type AdvicePoint, type GoalName } from '../predict/advice';
+import { goalsInForce, type AdviceGoal, type AdviceRequest } from '../predict/adviceRequest';
 import { timingAt, type Timeouts } from '../predict/timeouts';
 import { inUnit, leaderInWords } from '../predict/adviceFigures';
 import { failureCasesInWords } from '../predict/failureCase';

@@ -7,7 +7,7 @@ import { delayWithTail } from '../delays/delayTail';
 import { distributionSchema } from '../delays/distribution';
 import { placesFor, placesSchema } from '../delays/places';
 import { ASSUMED_WRITE } from '../experiment/chargedWrites';
-import { adviceEnvironmentSchema } from '../predict/advice';
+import { adviceEnvironmentSchema } from '../predict/adviceRequest';
 import { DEFAULT_TIMEOUTS, timeoutsSchema, withTimeouts } from '../predict/timeouts';
 import { loggedStallsPerDay, measuredWritesPerSecond, oneWay } from '../predict/adviceInputs';
 import { INPUT_NAMES, type InputName } from '../predict/evidence';

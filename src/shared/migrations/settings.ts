@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { advisorSchema, preferencesSchema, sweepFormSchema, type Preferences } from '../contract/preferences';
-import { DEFAULT_GOAL, FAILOVER_GOALS } from '../predict/advice';
+import { DEFAULT_GOAL, FAILOVER_GOALS } from '../predict/adviceRequest';
 import { goalsOf, goalsSchema } from '../predict/goals';
 import { advisorFormSchema, clusterOfForm, environmentOfForm, hasOwnSettings } from './advisorForm';
 import { withStatedDisk } from './experiment';

@@ -10,7 +10,7 @@ import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { asExperimentFields, simulationOf, statementOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
-import { MAX_LOSS } from '../predict/advice';
+import { MAX_LOSS } from '../delays/measured';
 import { timeoutsOf, withTimeouts } from '../predict/timeouts';
 import { OF_TRIALS, predictionBeside, type Tested } from '../settings/columns';
 import { nonDefaults } from '../settings/describe';

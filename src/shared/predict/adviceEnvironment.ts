@@ -1,5 +1,5 @@
 import { DEFAULT_SETTINGS } from '../cluster/settings';
-import { ASSUMED_WRITES_PER_SECOND, type AdviceEnvironment, type AdviceRequest } from './advice';
+import { ASSUMED_WRITES_PER_SECOND, type AdviceEnvironment, type AdviceRequest } from './adviceRequest';
 import { DEFAULT_TIMEOUTS, withTimeouts } from './timeouts';
 import { asSimulated, describeCluster, type ClusterDescription, type EveryField } from './description';
 import type { CoreOnly } from './unpredicted';

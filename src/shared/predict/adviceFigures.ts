@@ -12,17 +12,15 @@ import { diskCanDepose } from '../systems/elections';
 import { timedFailureOf } from '../systems/system';
 import {
   GOAL_NAMES,
-  goalsInForce,
   meets,
   valueOf,
-  type AdviceGoal,
   type AdvicePoint,
-  type AdviceRequest,
   type GoalDowntime,
   type GoalName,
   type SpuriousRate,
   type GoalVerdict,
 } from './advice';
+import { goalsInForce, type AdviceGoal, type AdviceRequest } from './adviceRequest';
 import { DEFAULT_TIMEOUTS, type Timeouts } from './timeouts';
 import { usesWriteRate } from '../cluster/settings';
 import { stating } from '../cluster/traits';

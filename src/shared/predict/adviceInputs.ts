@@ -5,9 +5,9 @@ import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../cl
 import { delayWithTail } from '../delays/delayTail';
 import { sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
-import { diskRemedy } from '../delays/measured';
+import { diskRemedy, MAX_LOSS } from '../delays/measured';
 import { SYSTEM_WRITE } from '../experiment/chargedWrites';
-import { ASSUMED_WRITES_PER_SECOND, MAX_LOSS, type AdviceEnvironment, type AdviceRequest } from './advice';
+import { ASSUMED_WRITES_PER_SECOND, type AdviceEnvironment, type AdviceRequest } from './adviceRequest';
 import type { ClusterDescription } from './description';
 import {
   MAX_ELECTIONS_PER_DAY,

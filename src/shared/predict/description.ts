@@ -12,7 +12,7 @@ import { IDEAL, type Environment } from '../experiment/environment';
 import type { Experiment } from '../experiment/experiment';
 import { statementOf, withJudged } from '../experiment/liveSettings';
 import { conditionsOfParticipants, nonParticipants } from '../experiment/participants';
-import { ASSUMED_WRITES_PER_SECOND, MOST_LOAD } from './advice';
+import { ASSUMED_WRITES_PER_SECOND, MOST_LOAD } from './adviceRequest';
 
 /**
  * All that a user can state about a cluster, with every default resolved. Predictions take a description whole, and a

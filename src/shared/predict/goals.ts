@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { adviceGoalSchema, DEFAULT_GOAL, FAILOVER_GOALS, type AdviceRequest } from './advice';
+import { adviceGoalSchema, DEFAULT_GOAL, FAILOVER_GOALS, type AdviceRequest } from './adviceRequest';
 
 const { shape } = adviceGoalSchema;
 

@@ -1,6 +1,6 @@
 import { inSeries } from '../basics/format';
 import { hasLatencyLink } from '../delays/places';
-import type { AdviceRequest } from './advice';
+import type { AdviceRequest } from './adviceRequest';
 import { ENVIRONMENT_INPUTS, sourceOf, SOURCES, type EnvironmentInput, type Source } from './evidence';
 
 /** This file says where the inputs behind a figure or a finding came from. */

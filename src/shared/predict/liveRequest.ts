@@ -1,6 +1,6 @@
 import { mostPerSecond } from '../cluster/load';
 import type { WantedCluster } from '../cluster/wantedCluster';
-import type { AdviceRequest } from './advice';
+import type { AdviceRequest } from './adviceRequest';
 import { timeoutsOf } from './timeouts';
 import { adviceEnvironmentOf } from './adviceEnvironment';
 import { withSiteSources } from './adviceLinks';

@@ -3,7 +3,6 @@ import type { RaftSystem, SystemSetting } from '../systems/system';
 import {
   meets,
   type AdviceBase,
-  type AdviceGoal,
   type AdvicePoint,
   type GoalName,
   type GoalVerdict,
@@ -11,6 +10,7 @@ import {
   type SpuriousRate,
   type Verification,
 } from './advice';
+import type { AdviceGoal } from './adviceRequest';
 
 /** The action advised for a system. `adjust` keeps the election timeout and changes an option such as PreVote. */
 export type Verdict =

@@ -5,7 +5,7 @@ import { facts, figure, numbers, section, text, type Block, type Parts } from '.
 import { goalsInWords } from '../blocks/designBlocks';
 import { siteSections } from '../blocks/siteBlocks';
 import { tradeOffFigure } from '../figures/tradeOffFigure';
-import type { AdviceRequest } from '../predict/advice';
+import type { AdviceRequest } from '../predict/adviceRequest';
 import { systemFigures } from '../predict/adviceFigures';
 import { ENVIRONMENT_INPUTS } from '../predict/evidence';
 import { goalsOf } from '../predict/goals';

@@ -4,7 +4,7 @@ import { isWriteAssumed } from '../experiment/chargedWrites';
 import type { Experiment } from '../experiment/experiment';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { precisionInWords } from '../experiment/precision';
-import { ASSUMED_WRITES_PER_SECOND } from '../predict/advice';
+import { ASSUMED_WRITES_PER_SECOND } from '../predict/adviceRequest';
 import { describeExperiment } from '../predict/description';
 import { anyLossInWords, assumptionsInWords } from '../settings/assumptions';
 import { describeSettings } from '../settings/describe';

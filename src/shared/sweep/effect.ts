@@ -1,5 +1,5 @@
 import { capitalised } from '../basics/format';
-import { DEFAULT_GOAL } from '../predict/advice';
+import { DEFAULT_GOAL } from '../predict/adviceRequest';
 import type { Metric, Reading } from '../results/metrics';
 import { readingParts } from '../results/metricWords';
 import { placesOf } from './grid';

@@ -1,7 +1,8 @@
 import { cached, LruCache } from '../../shared/basics/cache';
 import { LabError } from '../../shared/basics/errors';
 import { canonical } from '../../shared/basics/same';
-import type { Advice, AdviceRequest } from '../../shared/predict/advice';
+import type { Advice } from '../../shared/predict/advice';
+import type { AdviceRequest } from '../../shared/predict/adviceRequest';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../shared/predict/tradeOff';
 import { computeAdvice } from './computeAdvice';

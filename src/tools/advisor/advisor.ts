@@ -1,4 +1,5 @@
-import type { Advice, AdviceRequest } from '../../shared/predict/advice';
+import type { Advice } from '../../shared/predict/advice';
+import type { AdviceRequest } from '../../shared/predict/adviceRequest';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../shared/predict/tradeOff';
 import { LabError } from '../../shared/basics/errors';

@@ -1,4 +1,4 @@
-import { FAILOVER_GOALS, HEADROOM } from '../../shared/predict/advice';
+import { FAILOVER_GOALS, HEADROOM } from '../../shared/predict/adviceRequest';
 import {
   scaledWaits,
   SHORTEST_USUAL_TIMEOUT_MS,

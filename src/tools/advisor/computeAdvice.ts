@@ -2,16 +2,13 @@ import { inSeries } from '../../shared/basics/format';
 import { ascending } from '../../shared/basics/quantile';
 import { isNone } from '../../shared/delays/distribution';
 import { siteLossWarning } from '../../shared/delays/siteLoss';
+import type { Advice, AdvicePoint, Alternative, Verification } from '../../shared/predict/advice';
 import {
   FAILOVER_GOALS,
   goalsInForce,
-  type Advice,
-  type AdvicePoint,
   type AdviceRequest,
   type AdviceGoal,
-  type Alternative,
-  type Verification,
-} from '../../shared/predict/advice';
+} from '../../shared/predict/adviceRequest';
 import { timingAt, withTimeouts } from '../../shared/predict/timeouts';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { goalInWords } from '../../shared/predict/adviceFigures';

@@ -1,10 +1,5 @@
-import {
-  GOAL_NAMES,
-  room,
-  type AdviceGoal,
-  type AdvicePoint,
-  type GoalName,
-} from '../../shared/predict/advice';
+import { GOAL_NAMES, room, type AdvicePoint, type GoalName } from '../../shared/predict/advice';
+import type { AdviceGoal } from '../../shared/predict/adviceRequest';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 
 /** Fraction of each goal's limit at which the goal counts as tight. Lower for less certain predictions. */

@@ -2,7 +2,7 @@ import { duration, inSeries, percent } from '../../shared/basics/format';
 import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { constantPairs, hasLatencyLink, pairsBetweenSites } from '../../shared/delays/places';
-import type { AdviceRequest } from '../../shared/predict/advice';
+import type { AdviceRequest } from '../../shared/predict/adviceRequest';
 import { betweenSitesSourceOf, latencySourceOf } from '../../shared/predict/evidence';
 
 /** Describes the delay of the links and its source: one sentence, or with sites one for each kind of link. */

@@ -1,7 +1,7 @@
 import { duration } from '../../shared/basics/format';
 import { p99Of } from '../../shared/delays/delayTail';
 import { DISK_GUIDELINE_MS, isSlowDisk } from '../../shared/delays/slowDisk';
-import type { AdviceRequest } from '../../shared/predict/advice';
+import type { AdviceRequest } from '../../shared/predict/adviceRequest';
 import { sourceOf } from '../../shared/predict/evidence';
 
 export function slowDiskWarning({ evidence, environment }: AdviceRequest): string | null {

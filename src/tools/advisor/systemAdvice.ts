@@ -1,5 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
-import { goalsInForce, type AdviceRequest, type Alternative } from '../../shared/predict/advice';
+import type { Alternative } from '../../shared/predict/advice';
+import { goalsInForce, type AdviceRequest } from '../../shared/predict/adviceRequest';
 import { ACCEPTED_RISKS, type AcceptedRisk } from '../../shared/predict/failureCase';
 import type { JudgedSetting, SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { SystemId } from '../../shared/systems';

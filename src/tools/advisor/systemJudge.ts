@@ -1,9 +1,5 @@
 import {
-  FAILOVER_GOALS,
   GOAL_NAMES,
-  goalsInForce,
-  type AdviceGoal,
-  type AdviceRequest,
   type GoalDowntime,
   type GoalName,
   type GoalVerdict,
@@ -11,6 +7,12 @@ import {
   type SpuriousRate,
   type Verification,
 } from '../../shared/predict/advice';
+import {
+  FAILOVER_GOALS,
+  goalsInForce,
+  type AdviceGoal,
+  type AdviceRequest,
+} from '../../shared/predict/adviceRequest';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import type { CauseName } from '../../shared/predict/causes';
 import { asSimulated, busyAndIdle, type ClusterDescription } from '../../shared/predict/description';

@@ -9,7 +9,8 @@ import {
   rangeInWords,
   threeDigits,
 } from '../../shared/basics/format';
-import { DEFAULT_GOAL, valueOf } from '../../shared/predict/advice';
+import { valueOf } from '../../shared/predict/advice';
+import { DEFAULT_GOAL } from '../../shared/predict/adviceRequest';
 import { goalInWords, NO_LOST_HEARTBEAT, spuriousWithSource } from '../../shared/predict/adviceFigures';
 import {
   curedInstabilities,

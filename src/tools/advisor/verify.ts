@@ -1,11 +1,6 @@
 import { boundsInWords, count, duration, inSeries, interval } from '../../shared/basics/format';
-import {
-  FAILOVER_GOALS,
-  goalVerdict,
-  type AdviceGoal,
-  type GoalName,
-  type Verification,
-} from '../../shared/predict/advice';
+import { goalVerdict, type GoalName, type Verification } from '../../shared/predict/advice';
+import { FAILOVER_GOALS, type AdviceGoal } from '../../shared/predict/adviceRequest';
 import { wilson } from '../../shared/basics/proportion';
 import { quantile, quantileInterval } from '../../shared/basics/quantile';
 

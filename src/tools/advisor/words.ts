@@ -1,4 +1,4 @@
-import { goalsInForce, type AdviceRequest } from '../../shared/predict/advice';
+import { goalsInForce, type AdviceRequest } from '../../shared/predict/adviceRequest';
 import { DEFAULT_TIMEOUTS } from '../../shared/predict/timeouts';
 import { describeAdvised } from '../../shared/predict/adviceEnvironment';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';

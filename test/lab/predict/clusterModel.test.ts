@@ -12,7 +12,7 @@ import { MessageQueue } from '../../../src/lab/predict/failovers/messageQueue';
 import { MEDIUM, patientBudget, ROUGH } from '../../../src/lab/predict/failovers/sampleSize';
 import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { splitFormula } from '../../../src/shared/cluster/splitProbability';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/adviceRequest';
 import { withTimeouts } from '../../../src/shared/predict/timeouts';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeExperiment } from '../../../src/shared/predict/description';

@@ -9,7 +9,7 @@ import { majorityOf, serverIds } from '../../../src/shared/basics/ids';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { siteOf } from '../../../src/shared/delays/places';
 import { ASSUMED_WRITE } from '../../../src/shared/experiment/chargedWrites';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/adviceRequest';
 import { onBadDay } from '../../../src/shared/results/rangeRule';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
 import { DRAWS, EXCLUDED, lossyOrSlowCluster, randomCluster } from './randomClusters';

@@ -8,7 +8,7 @@ import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentIn } from '../../main/cli/raftLab';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/adviceRequest';
 import { withTimeouts } from '../../../src/shared/predict/timeouts';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster } from '../../../src/shared/predict/description';

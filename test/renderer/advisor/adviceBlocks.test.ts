@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { inputsOf } from '../../../src/shared/predict/statedEnvironment';
 import { adviceEvidence, adviceTrade } from '../../../src/shared/blocks/adviceBlocks';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/adviceRequest';
 import { fakeAdvice } from '../fakeAdvice';
 
 it('an alternative goal is listed if its setting differs from the recommendation, even in heartbeat', () => {

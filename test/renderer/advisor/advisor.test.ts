@@ -1,6 +1,6 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AdviceRequest } from '../../../src/shared/predict/advice';
+import type { AdviceRequest } from '../../../src/shared/predict/adviceRequest';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { medianOf } from '../../../src/shared/delays/delayTail';

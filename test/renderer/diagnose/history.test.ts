@@ -6,7 +6,7 @@ import { historyOfLogs } from '../../../src/renderer/state/diagnosis/electionHis
 import { clockAxis } from '../../../src/renderer/widgets/charts/period';
 import { wonTerms } from '../../../src/renderer/widgets/charts/wonTerms';
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/adviceRequest';
 import {
   diagnosisOf,
   election,

@@ -11,7 +11,7 @@ import {
   storedPreferencesSchema,
   withFastMode,
 } from '../../../src/shared/migrations/settings';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/adviceRequest';
 import { inputsOf } from '../../../src/shared/predict/statedEnvironment';
 import { folderForTest } from '../../folders';
 import { FIRST_FORM } from './firstForm';

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Advisor } from '../../../src/tools/advisor/advisor';
-import type { AdviceRequest } from '../../../src/shared/predict/advice';
+import type { AdviceRequest } from '../../../src/shared/predict/adviceRequest';
 import { NO_DELAY } from '../../../src/shared/delays/distribution';
 import { folderForTest } from '../../folders';
 

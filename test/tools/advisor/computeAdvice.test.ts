@@ -3,7 +3,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { setAudience } from '../../../src/shared/basics/audience';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
 import { recommendRange } from '../../../src/lab/predict/choice/recommendRange';
-import { meets, type AdviceEnvironment, type AdviceGoal } from '../../../src/shared/predict/advice';
+import { meets } from '../../../src/shared/predict/advice';
+import type { AdviceEnvironment, AdviceGoal } from '../../../src/shared/predict/adviceRequest';
 import { describeAdvised } from '../../../src/shared/predict/adviceEnvironment';
 import { useSmallSamples } from './smallSamples';
 

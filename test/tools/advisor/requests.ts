@@ -1,7 +1,7 @@
 import { ASSUMED_STALLS } from '../../../src/shared/cluster/machineSettings';
 import type { SystemRequest } from '../../../src/tools/advisor/systemAdvice';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
-import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/adviceRequest';
 import { resolveInputs, type AdviceInputs } from '../../../src/shared/predict/adviceInputs';
 import type { SystemId } from '../../../src/shared/systems';
 

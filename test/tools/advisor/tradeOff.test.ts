@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { figureSvg } from '../../../src/shared/figures/figureSvg';
 import { tradeOffFigure } from '../../../src/shared/figures/tradeOffFigure';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/adviceRequest';
 import { inputsOf } from '../../../src/shared/predict/statedEnvironment';
 import { switchesOf, systemIdSchema } from '../../../src/shared/systems';
 import { advise, adviseTradeOff } from '../../../src/tools/advisor/advise';

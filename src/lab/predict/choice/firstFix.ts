@@ -1,5 +1,5 @@
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
-import type { AdviceGoal } from '../../../shared/predict/advice';
+import type { AdviceGoal } from '../../../shared/predict/adviceRequest';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/timeouts';
 import type { CauseName } from '../../../shared/predict/causes';
 import type { ClusterDescription } from '../../../shared/predict/description';

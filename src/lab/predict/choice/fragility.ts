@@ -2,7 +2,7 @@ import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTime
 import { splitFormula } from '../../../shared/cluster/splitProbability';
 import { runningNodes } from '../../../shared/delays/places';
 import { majorityOf } from '../../../shared/basics/ids';
-import { MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
 import { timeoutsOf, withTimeouts, type MinAndHeartbeat } from '../../../shared/predict/timeouts';
 import { withoutLoad, type ClusterDescription } from '../../../shared/predict/description';
 import { FRAGILE_SPLITS, isNarrow, onBadDay } from '../../../shared/results/rangeRule';

@@ -5,13 +5,13 @@ import { isSlowDisk } from '../../../shared/delays/slowDisk';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 import {
   GOAL_NAMES,
-  goalsInForce,
   meets,
   type AdvicePoint,
   type Change,
   type GoalName,
   type Improvement,
 } from '../../../shared/predict/advice';
+import { goalsInForce } from '../../../shared/predict/adviceRequest';
 import { timeoutsOf, withTimeouts } from '../../../shared/predict/timeouts';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
 import type { CauseName } from '../../../shared/predict/causes';

@@ -3,7 +3,7 @@ import { roundBetween } from '../../../shared/basics/roundNumbers';
 import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
-import { MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/timeouts';
 import { clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { CurveLine, CurveRequest, CurveSample } from '../../../shared/predict/curve';

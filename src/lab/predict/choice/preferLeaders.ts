@@ -11,7 +11,7 @@ import { medianOf, p99Of } from '../../../shared/delays/delayTail';
 import { isNone } from '../../../shared/delays/distribution';
 import { withUsualJitter } from '../../../shared/delays/jitter';
 import { runningNodes, slowestLink } from '../../../shared/delays/places';
-import { MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
 import { timeoutsOf, withTimeouts } from '../../../shared/predict/timeouts';
 import { asSimulated, describeCluster, type ClusterDescription } from '../../../shared/predict/description';
 import { voteRoundTripMs } from '../../../shared/results/rangeRule';

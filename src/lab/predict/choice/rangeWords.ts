@@ -10,9 +10,7 @@ import {
 import { same } from '../../../shared/basics/same';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import {
-  HEADROOM,
   meets,
-  type AdviceGoal,
   type AdvicePoint,
   type BadDay,
   type GoalName,
@@ -20,6 +18,7 @@ import {
   type RangeAdvice,
   type TradeParts,
 } from '../../../shared/predict/advice';
+import { HEADROOM, type AdviceGoal } from '../../../shared/predict/adviceRequest';
 import type { Timeouts } from '../../../shared/predict/timeouts';
 import {
   goalInWords,

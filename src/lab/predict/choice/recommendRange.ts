@@ -5,17 +5,16 @@ import { ASSUMED_STALLS } from '../../../shared/cluster/machineSettings';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
 import { stating } from '../../../shared/cluster/traits';
 import { withUsualJitter } from '../../../shared/delays/jitter';
+import { MAX_LOSS } from '../../../shared/delays/measured';
 import {
-  FAILOVER_GOALS,
   GOAL_NAMES,
-  goalsInForce,
-  MAX_LOSS,
   meets,
   type AdvicePoint,
   type Outlook,
   type RangeAdvice,
   type Recommendation,
 } from '../../../shared/predict/advice';
+import { FAILOVER_GOALS, goalsInForce } from '../../../shared/predict/adviceRequest';
 import { timeoutsOf, withTimeouts, type Timeouts } from '../../../shared/predict/timeouts';
 import type { RangeQuestion } from '../../../shared/predict/adviceInputs';
 import type { ClusterDescription } from '../../../shared/predict/description';

@@ -1,6 +1,7 @@
 import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import { DEFAULT_GOAL, MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
+import { DEFAULT_GOAL } from '../../../shared/predict/adviceRequest';
 import { timeoutsOf, type MinAndHeartbeat } from '../../../shared/predict/timeouts';
 import { describeExperiment, type ClusterDescription } from '../../../shared/predict/description';
 import type { Instability } from '../../../shared/predict/failureCase';

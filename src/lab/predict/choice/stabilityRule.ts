@@ -5,7 +5,7 @@ import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import type { TraitKey } from '../../../shared/cluster/traits';
 import { decidingLink } from '../../../shared/delays/places';
 import { scaledDelay } from '../../../shared/delays/scaledDelay';
-import { HEADROOM, type AdviceGoal } from '../../../shared/predict/advice';
+import { HEADROOM, type AdviceGoal } from '../../../shared/predict/adviceRequest';
 import { timeoutsOf, type MinAndHeartbeat, type Timeouts } from '../../../shared/predict/timeouts';
 import type { ClusterDescription } from '../../../shared/predict/description';
 import {

@@ -1,5 +1,5 @@
 import { multiplesOf, niceStep } from '../../../shared/basics/histogram';
-import type { AdviceGoal } from '../../../shared/predict/advice';
+import type { AdviceGoal } from '../../../shared/predict/adviceRequest';
 import type { Instability } from '../../../shared/predict/failureCase';
 import type { TradeOff, TradePoint } from '../../../shared/predict/tradeOff';
 

@@ -4,7 +4,7 @@ import { shortestRange } from '../../../shared/cluster/nodeTimeouts';
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
 import { linkDelays, slowestLink } from '../../../shared/delays/places';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import { MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
 import { asSimulated, type ClusterDescription } from '../../../shared/predict/description';
 import { TOO_COSTLY, type SimulatedCrashes } from '../../../shared/predict/prediction';
 import { hasCoreOnlySetting } from '../../../shared/predict/unpredicted';

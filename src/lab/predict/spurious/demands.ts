@@ -1,6 +1,6 @@
 import { sumSimple as sum } from 'simple-statistics';
 import type { TraitKey } from '../../../shared/cluster/traits';
-import { DEFAULT_GOAL } from '../../../shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../shared/predict/adviceRequest';
 import { CAUSES } from '../../../shared/predict/causes';
 import type { ClusterDescription } from '../../../shared/predict/description';
 import { unstatedTraits } from '../../../shared/predict/unstatedTraits';

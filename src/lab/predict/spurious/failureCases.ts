@@ -6,7 +6,7 @@ import type { Distribution } from '../../../shared/delays/distribution';
 import { USUAL_JITTER, withUsualJitter } from '../../../shared/delays/jitter';
 import { majorityLink, runningNodes, withLinkDelays } from '../../../shared/delays/places';
 import { siteLosses } from '../../../shared/delays/siteLoss';
-import { DEFAULT_GOAL } from '../../../shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../shared/predict/adviceRequest';
 import {
   covers,
   isWithin,

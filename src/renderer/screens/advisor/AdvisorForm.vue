@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
-import type { AdviceRequest } from '../../../shared/predict/advice';
+import type { AdviceRequest } from '../../../shared/predict/adviceRequest';
 import type { SystemId } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import { environmentLines, goalLines } from '../../state/advisor/inputWords';

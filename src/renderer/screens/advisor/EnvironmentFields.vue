@@ -2,7 +2,8 @@
 import { computed } from 'vue';
 import { threeDigits } from '../../../shared/basics/format';
 import type { DelayFile, DelayRole } from '../../../shared/delays/delayFile';
-import { ASSUMED_WRITES_PER_SECOND, FEWEST_NODES, MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
+import { ASSUMED_WRITES_PER_SECOND, FEWEST_NODES } from '../../../shared/predict/adviceRequest';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import {
   assumptionsOf,

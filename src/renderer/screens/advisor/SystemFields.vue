@@ -2,7 +2,7 @@
 import { computed, useId } from 'vue';
 import { duration } from '../../../shared/basics/format';
 import { MAX_NODES } from '../../../shared/basics/ids';
-import { FEWEST_NODES, type AdviceRequest } from '../../../shared/predict/advice';
+import { FEWEST_NODES, type AdviceRequest } from '../../../shared/predict/adviceRequest';
 import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';

@@ -2,7 +2,7 @@ import { MS_PER_DAY } from '../../../shared/basics/quantity';
 import { same } from '../../../shared/basics/same';
 import type { AdvisorInputs } from '../../../shared/contract/preferences';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
-import type { AdviceRequest } from '../../../shared/predict/advice';
+import type { AdviceRequest } from '../../../shared/predict/adviceRequest';
 import { ASSUMED_CONDITIONS } from '../../../shared/predict/adviceInputs';
 import { sourceOf, type InputName } from '../../../shared/predict/evidence';
 import {

@@ -3,7 +3,8 @@ import { same } from '../../../shared/basics/same';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../../shared/cluster/settings';
 import { delayWithTail } from '../../../shared/delays/delayTail';
 import { worstOf } from '../../../shared/delays/linkFiles';
-import { FEWEST_NODES, MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
+import { FEWEST_NODES } from '../../../shared/predict/adviceRequest';
 import { ASSUMED_ROUND_TRIP_MS, oneWay } from '../../../shared/predict/adviceInputs';
 import {
   assumptionsOf,

@@ -2,7 +2,8 @@ import { duration, percentTick, plural, threeDigits } from '../../../shared/basi
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
 import type { Distribution } from '../../../shared/delays/distribution';
 import { hasLatencyLink } from '../../../shared/delays/places';
-import { GOAL_NAMES, goalsInForce, type AdviceRequest } from '../../../shared/predict/advice';
+import { GOAL_NAMES } from '../../../shared/predict/advice';
+import { goalsInForce, type AdviceRequest } from '../../../shared/predict/adviceRequest';
 import { goalInWords } from '../../../shared/predict/adviceFigures';
 import {
   betweenSitesSourceOf,

@@ -5,7 +5,7 @@ import { DEFAULT_SETTINGS, type ClusterSettings, type Timing } from '../../../sh
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import { NO_FAULTS, predictedExperimentOf } from '../../../shared/pools/setup';
-import type { AdviceRequest } from '../../../shared/predict/advice';
+import type { AdviceRequest } from '../../../shared/predict/adviceRequest';
 import { sourceOf } from '../../../shared/predict/evidence';
 import { goalsOf, type Goals } from '../../../shared/predict/goals';
 import { targetSchema } from '../../../shared/results/target';

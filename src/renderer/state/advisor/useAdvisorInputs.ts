@@ -1,6 +1,6 @@
 import { computed, shallowRef } from 'vue';
 import type { AdvisorInputs } from '../../../shared/contract/preferences';
-import { DEFAULT_GOAL, type AdviceRequest } from '../../../shared/predict/advice';
+import { DEFAULT_GOAL, type AdviceRequest } from '../../../shared/predict/adviceRequest';
 import { asRequested, goalsOf } from '../../../shared/predict/goals';
 import { inputsOf, type StatedEnvironment } from '../../../shared/predict/statedEnvironment';
 import { switchesOf, type SystemId } from '../../../shared/systems';

@@ -1,7 +1,8 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
-import { GOAL_NAMES, goalsInForce, meets, type Outlook } from '../../../shared/predict/advice';
+import { GOAL_NAMES, meets, type Outlook } from '../../../shared/predict/advice';
+import { goalsInForce } from '../../../shared/predict/adviceRequest';
 import { timeoutsOf, withTimeouts } from '../../../shared/predict/timeouts';
 import { asRequested, type Goals } from '../../../shared/predict/goals';
 import { liveRequest } from '../../../shared/predict/liveRequest';

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { outlookInWords, pointsOf, tradeOffFigure } from '../../../shared/figures/tradeOffFigure';
 import type { ColourName } from '../../../shared/figures/look';
-import type { AdviceRequest } from '../../../shared/predict/advice';
+import type { AdviceRequest } from '../../../shared/predict/adviceRequest';
 import type { Timeouts } from '../../../shared/predict/timeouts';
 import type { TradeOff, TradePoint } from '../../../shared/predict/tradeOff';
 import ChartCard from '../charts/ChartCard.vue';

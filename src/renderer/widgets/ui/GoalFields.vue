@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { DEFAULT_GOAL, GOAL_NAMES, type GoalName } from '../../../shared/predict/advice';
+import { GOAL_NAMES, type GoalName } from '../../../shared/predict/advice';
+import { DEFAULT_GOAL } from '../../../shared/predict/adviceRequest';
 import { USUAL_GOALS, type Goals } from '../../../shared/predict/goals';
 import NumberField from './NumberField.vue';
 

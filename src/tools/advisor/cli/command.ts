@@ -4,7 +4,8 @@ import { MS_PER_DAY } from '../../../shared/basics/quantity';
 import { DEFAULT_SETTINGS } from '../../../shared/cluster/settings';
 import { worstOf } from '../../../shared/delays/linkFiles';
 import { parsePlaces } from '../../../shared/delays/placesText';
-import { adviceEnvironmentSchema, FEWEST_NODES, MAX_LOSS } from '../../../shared/predict/advice';
+import { MAX_LOSS } from '../../../shared/delays/measured';
+import { adviceEnvironmentSchema, FEWEST_NODES } from '../../../shared/predict/adviceRequest';
 import {
   ASSUMED_CONDITIONS,
   checkMeasuredLoss,

@@ -1,6 +1,6 @@
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
-import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceRequest } from '../../../shared/predict/advice';
+import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceRequest } from '../../../shared/predict/adviceRequest';
 import { ASSUMED_CONDITIONS } from '../../../shared/predict/adviceInputs';
 import { PREDICTED_ELECTIONS } from '../../../shared/predict/prediction';
 import {

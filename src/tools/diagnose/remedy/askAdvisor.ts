@@ -3,7 +3,7 @@ import { delayOfSamples } from '../../../shared/delays/distribution';
 import { MIN_SPAN_MS } from '../../../shared/delays/stallLog';
 import type { Findings } from '../../../shared/diagnosis/findings';
 import { lacksLogs } from '../../../shared/diagnosis/words';
-import { DEFAULT_GOAL, HEADROOM } from '../../../shared/predict/advice';
+import { DEFAULT_GOAL, HEADROOM } from '../../../shared/predict/adviceRequest';
 import { ASSUMED_CONDITIONS, resolveInputs, type AdviceInputs } from '../../../shared/predict/adviceInputs';
 import { MAX_ELECTIONS_PER_DAY, type LoggedPauses } from '../../../shared/predict/evidence';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
