@@ -28,7 +28,7 @@ export function addedDelayMs(cluster: ClusterDescription, running: RunningCluste
 }
 
 /** The delays that make a simulated cluster as slow as a real one. */
-export type MachineModel = Pick<Environment, 'ownLatency' | 'reaction' | 'persist'>;
+type MachineModel = Pick<Environment, 'ownLatency' | 'reaction' | 'persist'>;
 
 /**
  * Converts a machine's measured delays into simulation parameters.

@@ -22,7 +22,7 @@ import { GLOSSARY } from '../../shared/report/glossary';
 import { pathArgument, shellLine } from './measureCommand';
 import { dayInWords, reportPage } from '../../shared/report/reportPage';
 
-export interface ComparisonReport {
+interface ComparisonReport {
   readonly comparison: Comparison;
   readonly trials: JudgedComparison['trials'];
   readonly goals?: Goals | undefined;

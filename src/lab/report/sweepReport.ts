@@ -26,7 +26,7 @@ import { FAILURES } from '../../shared/cluster/failures';
 import { AVAILABILITIES, AVAILABILITY_ABOUT } from '../../shared/results/availability';
 import { failureTable, type FailureTable } from '../../shared/sweep/failureTable';
 
-export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 'damage'> {
+interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 'damage'> {
   readonly file: NamedSweepFile;
   readonly data: SweepData;
 }

@@ -14,7 +14,7 @@ const aboutSchema = z.object({
   ...labelsSchema.shape,
   imported: z.object({ fileName: text, runId: text, sweepId: text.optional() }).nullable().default(null),
 });
-export type About = Omit<z.infer<typeof aboutSchema>, 'format'>;
+type About = Omit<z.infer<typeof aboutSchema>, 'format'>;
 
 const NOTHING_SAID: About = { tags: [], note: '', pinned: false, imported: null };
 

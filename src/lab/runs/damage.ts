@@ -11,7 +11,7 @@ import type { OpenRun } from './openRun';
 import { isBeingWritten } from './resultLock';
 import { readSummary, withStoredFacts, type StoredSummary } from './summaryFile';
 
-export interface RunState {
+interface RunState {
   /** Summary of the surviving trials, or summary.json if all trials are lost. Null if there is neither. */
   readonly summary: RunSummary | null;
   readonly damage: Damage | null;

@@ -31,7 +31,7 @@ import { plainValue, type TrialRow } from './trialReader';
 const RELATIVE_TOLERANCE = 1e-6;
 const DEFAULTS = experimentSchema.parse({});
 
-export interface TrialsFile {
+interface TrialsFile {
   readonly first: TrialRow;
   readonly fields: SettingFields;
   /** Replaces the name in the file, if it has one. */

@@ -65,7 +65,7 @@ export function otherSettingsField(run: RunSettings): string {
   return [...pairs, ...unknownSettings.map((path) => `${path}=${UNKNOWN_LABEL}`)].join(' ');
 }
 
-export interface OtherSettings {
+interface OtherSettings {
   readonly values: ReadonlyMap<string, unknown>;
   /** Paths of the settings that the field calls unknown. */
   readonly unknown: readonly string[];

@@ -6,7 +6,7 @@ import { COMPACT_VALUES } from './compactColumns';
 import { readTrials } from './readTrials';
 
 /** The trials of one source that other sources have too. */
-export interface Repeats<Source> {
+interface Repeats<Source> {
   /** Numbers of the trials that count for another source instead. */
   readonly repeated: ReadonlySet<number>;
   /** Whether all trials of the source count for others. */

@@ -19,7 +19,7 @@ import { TrialWriter } from './trialWriter';
  */
 
 /** The most runs in an imported file: those of the largest sweep. */
-export const MAX_IMPORTED_RUNS = MAX_CELLS;
+const MAX_IMPORTED_RUNS = MAX_CELLS;
 /** Rows kept in memory between writes, so that interleaved runs do not cost one write per row. */
 const ROWS_PER_RUN = 20;
 export const STAGED_NAME = /^\d+\.csv$/;

@@ -6,7 +6,7 @@ import type { Pieces, Prepared } from './outgoingFile';
 const LINE_FEED = 0x0a;
 const COUNTED_BYTES = 1 << 20;
 
-export interface RowSource {
+interface RowSource {
   /** Path of a stored CSV file, to which a running job may still append. */
   readonly path: string;
   /** Streams that file's rows in the form of the export, without a header. */

@@ -38,7 +38,7 @@ const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name).filter(
 );
 
 /** Index of the first setting column in trials.csv. Further trial columns follow the settings. */
-export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
+const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
 export const TRIALS_COLUMN_NAMES = [
   ...RECORD_COLUMN_NAMES.toSpliced(SETTINGS_FROM_COLUMN, 0, ...SETTING_COLUMN_NAMES),
   SPLIT_VOTE_COLUMN,

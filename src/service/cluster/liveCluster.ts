@@ -30,7 +30,7 @@ export interface StartedCluster<C> {
   readonly end: () => Promise<void>;
 }
 
-export interface ClusterWatcher {
+interface ClusterWatcher {
   readonly event: (event: Omit<LabEvent, 'sequence'>) => void;
   readonly message: (message: MessageTrace) => void;
   readonly fact: (fact: StampedFact) => void;

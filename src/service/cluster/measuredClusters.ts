@@ -4,7 +4,7 @@ import type { FollowedCluster } from '../../shared/contract/contract';
 import type { Windows } from '../windows/windows';
 import { onShownFact, type LiveCluster } from './liveCluster';
 
-export type MeasuredCluster = Pick<LiveCluster, 'snapshot' | 'traces' | 'events'> &
+type MeasuredCluster = Pick<LiveCluster, 'snapshot' | 'traces' | 'events'> &
   Pick<Cluster, 'isStopped' | 'reportEvery' | 'clock'>;
 
 export type OnCluster = (cluster: MeasuredCluster) => void;

@@ -42,7 +42,7 @@ interface Outcome {
   readonly value: Value;
 }
 
-export interface FailureGrid {
+interface FailureGrid {
   readonly head: readonly Value[];
   readonly rows: readonly { readonly name: Value; readonly outcomes: readonly Outcome[] }[];
 }

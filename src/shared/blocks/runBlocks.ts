@@ -44,7 +44,7 @@ import { withheldVotesWarning } from '../cluster/withheldVotes';
 import { settingsOf } from '../experiment/liveSettings';
 import { decimal, NOT_KNOWN, rateCell, readingCell } from './cells';
 
-export interface RunResult {
+interface RunResult {
   readonly experiment: Experiment;
   readonly summary: RunSummary;
   readonly agreement: RunAgreement | null;

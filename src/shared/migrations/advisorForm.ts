@@ -47,7 +47,7 @@ export const advisorFormSchema = z.object({
   clientLoadPerSecond,
   assumesLoad: z.boolean().optional(),
 });
-export type AdvisorForm = z.infer<typeof advisorFormSchema>;
+type AdvisorForm = z.infer<typeof advisorFormSchema>;
 
 export function environmentOfForm(form: AdvisorForm): StatedEnvironment {
   const { entered, files, places } = form;

@@ -11,7 +11,7 @@ import { targetSchema } from '../results/target';
 const NAME = 'My own implementation';
 
 /** The cluster and the goals of "My own implementation" up to 0.10.0. Each is undefined if the Advisor stored none. */
-export interface OwnImplementation {
+interface OwnImplementation {
   readonly cluster?: WantedCluster | undefined;
   readonly goals?: Goals | undefined;
 }

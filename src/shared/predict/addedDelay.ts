@@ -89,7 +89,7 @@ export function addedDelayInWords({ meanMs, splitVoteRate }: AddedDelay): string
   return `${delay}, ${points < 0.05 ? 'under 0.1' : `about ${points.toFixed(1)}`} points of the rate`;
 }
 
-export interface DelayedExperiment {
+interface DelayedExperiment {
   readonly experiment: Experiment;
   readonly summary: MeanDelay;
 }

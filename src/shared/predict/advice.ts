@@ -113,7 +113,7 @@ export interface LeaderOutlook {
 }
 
 /** The failover when a site is lost together with the leader, and the state of the remaining cluster. */
-export interface SiteLossOutlook extends FailoverFigures, Pick<LeaderOutlook, 'stepsDown'> {
+interface SiteLossOutlook extends FailoverFigures, Pick<LeaderOutlook, 'stepsDown'> {
   /** The number of further nodes that may fail. */
   readonly spareNodes: number;
   /** The remaining site that is closest to a majority. */

@@ -4,7 +4,7 @@ import { longerThan } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
 import { episodeInWords, type Episode } from '../delays/pingEpisode';
 
-export interface Survival {
+interface Survival {
   /** The pause that the leader survives with the settings in question. */
   readonly survivesPauseMs: number;
   /** The pause that the leader survives today, if the settings in question are a change. */

@@ -7,7 +7,7 @@ import type { RunSummary } from '../results/runStatistics';
 /** This file holds the steps by which measured ranges lose (docs/live.md). `reachVerdict` completes them. */
 
 /** An estimate with its 95% confidence interval. */
-export interface Bounded {
+interface Bounded {
   readonly value: number;
   readonly low: number;
   readonly high: number;
@@ -29,7 +29,7 @@ export interface JudgedRange extends Risks {
   readonly doubt?: string | undefined;
 }
 
-export type Loss = NonNullable<Risks['risk']> | 'goal' | 'pause' | 'p99' | 'splits' | 'fragile';
+type Loss = NonNullable<Risks['risk']> | 'goal' | 'pause' | 'p99' | 'splits' | 'fragile';
 
 export interface Loser<Range extends JudgedRange = JudgedRange> {
   readonly range: Range;
@@ -45,7 +45,7 @@ export interface RangesVerdict<Range extends JudgedRange = JudgedRange> {
   readonly losers: readonly Loser<Range>[];
 }
 
-export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downtimeIntervals'> & {
+type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downtimeIntervals'> & {
   readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p50' | 'p99' | 'max'>;
 };
 

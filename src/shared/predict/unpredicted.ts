@@ -7,7 +7,7 @@ import { nonDefaultConditions } from '../settings/describe';
 import type { ClusterDescription } from './description';
 
 /** The settings that the Raft core simulates, and the failover model does not. */
-export const CORE_ONLY = [
+const CORE_ONLY = [
   ...(['ownLatency', 'reaction', 'clockDriftPpm', 'lossBursts', 'extraEntries'] as const),
   ...(['crashOffset', 'slowDisks', 'links', 'timeline'] as const),
 ];

@@ -1,7 +1,7 @@
 import { escaped } from '../figures/svg';
 
 /** A string that is already HTML. The `html` template tag inserts it verbatim and escapes all other strings. */
-export class Markup {
+class Markup {
   constructor(readonly text: string) {}
 }
 

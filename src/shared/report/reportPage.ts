@@ -6,7 +6,7 @@ import { blockMarkup } from './blockMarkup';
 import { html, trusted } from './markup';
 import { REPORT_STYLE } from './style';
 
-export interface Report extends Partial<Pick<Labelled, 'tags' | 'note'>> {
+interface Report extends Partial<Pick<Labelled, 'tags' | 'note'>> {
   /** The parts of the line above the title. */
   readonly kicker: readonly string[];
   readonly title: string;

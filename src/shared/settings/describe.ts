@@ -142,7 +142,7 @@ export const ALL_SETTINGS: readonly Description[] = [
   ...OTHERS,
 ];
 
-export interface DescribedSetting extends Pick<Description, 'label' | 'about' | 'decides' | 'read'> {
+interface DescribedSetting extends Pick<Description, 'label' | 'about' | 'decides' | 'read'> {
   /** The formatted value with its unit, or null if the value is unknown. */
   readonly value: string | null;
 }

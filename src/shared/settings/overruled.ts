@@ -2,7 +2,7 @@ import type { Experiment } from '../experiment/experiment';
 import { whyNotSetAt } from '../systems/support';
 import { SETTINGS, type SettingId } from './settings';
 
-export interface OverruledSetting {
+interface OverruledSetting {
   readonly id: SettingId;
   readonly why: string;
   readonly given: string;

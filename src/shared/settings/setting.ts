@@ -66,7 +66,7 @@ type Decides = 'timeoutMin' | 'timeoutMax' | SettingId;
 export type ExperimentFrame = Pick<Experiment, 'engine' | 'kind' | 'failure'>;
 
 /** A setting's flag on the command line, which is named after the setting's id. */
-export interface FlagForm {
+interface FlagForm {
   /** The heading under which the help text lists the flag. */
   readonly group: 'Cluster' | 'Network' | 'Disk and timing' | 'Load' | 'Trial';
   /** Placeholder for the flag's value in the help text. A `delay` can also be read from a file. */

@@ -36,7 +36,7 @@ const within = (value: number | null, min: number, max: number): number | null =
   value !== null && value >= min && value <= max ? value : null;
 
 /** Parses a plain decimal number. Returns null if it is malformed or out of range. */
-export function numberIn(text: string, min: number, max: number): number | null {
+function numberIn(text: string, min: number, max: number): number | null {
   return within(plainNumber(text), min, max);
 }
 

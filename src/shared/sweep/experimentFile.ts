@@ -156,7 +156,7 @@ function usualStopOf(base: unknown): Partial<Pick<Sweep, 'stop'>> {
   return { stop: { trials: FAILURE_TRIALS[base['engine'] === 'simulation' ? 'simulation' : 'processes'] } };
 }
 
-export type Described =
+type Described =
   | { readonly type: 'experiment'; readonly experiment: Experiment }
   | { readonly type: 'sweep'; readonly sweep: Sweep };
 

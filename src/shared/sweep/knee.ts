@@ -27,7 +27,7 @@ export type KneeCriterion =
     };
 
 /** The point along one sweep axis at which a `KneeCriterion` is met, with all other axes fixed. */
-export interface Knee {
+interface Knee {
   /** The value index on each axis. The index for the searched axis is null if no value meets the criterion. */
   readonly places: readonly (number | null)[];
   /** Number of the cell at the knee, or null if no value meets the criterion. */

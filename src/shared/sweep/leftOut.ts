@@ -7,7 +7,7 @@ import type { SweepCell } from './sweepData';
 
 /** This file explains which cells cannot be a sweep's recommended range, however good their figures are. */
 
-export interface LeftOut extends JudgedCell {
+interface LeftOut extends JudgedCell {
   /** The reason, as a predicate of the range. */
   readonly why: string;
   /** Whether a reader could take the cell for the best: it has a lower minimum or p99 than the recommended one. */

@@ -9,7 +9,7 @@ export interface QueueAddress {
   readonly database: number;
 }
 
-export const QUEUE_PORT = 6379;
+const QUEUE_PORT = 6379;
 const MOST_CHARACTERS = 500;
 const FORM = 'redis://HOST:PORT, or rediss://:PASSWORD@HOST:PORT for another machine';
 

@@ -35,7 +35,7 @@ export interface AxisLook {
 
 export const NO_AXIS: AxisLook = { label: '', unit: null, values: [''] };
 
-export interface CellReading {
+interface CellReading {
   readonly value: number | null;
   /** Whether the cell failed before its first trial, and so has no value. */
   readonly failed: boolean;

@@ -23,7 +23,7 @@ export interface Subjects {
   readonly recommendedP50Ms?: number | null | undefined;
 }
 
-export type Reason<Range extends JudgedRange = JudgedRange> =
+type Reason<Range extends JudgedRange = JudgedRange> =
   /** One range beats all others. */
   | { readonly kind: 'best' }
   /** The recommended range ties with another, in the way that was predicted. */
@@ -36,7 +36,7 @@ export type Reason<Range extends JudgedRange = JudgedRange> =
   | { readonly kind: 'none' };
 
 /** The limits within which a verdict holds. */
-export interface Conditions {
+interface Conditions {
   /** Phrases for the judged hardware and traits, if designs with others stand beside the verdict: "5 nodes". */
   readonly hardware: readonly string[];
   /** The range that would win if the user ruled out the unstated traits; null if they change nothing. */

@@ -8,7 +8,7 @@ const BAR_WIDTH = 24;
 const PIPE_LINES = 10;
 
 /** The stream for progress output. Normally standard error, because standard output carries the result. */
-export interface ProgressStream {
+interface ProgressStream {
   readonly isTTY?: boolean;
   readonly columns?: number;
   write(text: string): unknown;

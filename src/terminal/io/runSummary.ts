@@ -77,7 +77,7 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
 }
 
 /** The verdict on `--target`, as `--json` prints it. */
-export interface Decision {
+interface Decision {
   readonly rate: number;
   readonly verdict: TargetVerdict;
   readonly confidence: number;

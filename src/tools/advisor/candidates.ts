@@ -11,7 +11,7 @@ const FACTORS = roundBetween(
 );
 
 /** Multipliers for a setting's heartbeat interval and timeout range width; 1 keeps the default proportion. */
-export interface Shape {
+interface Shape {
   readonly heartbeat: number;
   readonly width: number;
 }

@@ -8,7 +8,7 @@ import type { Finding } from './warnings';
 
 /** This file words the causes of spurious elections. A cause is a finding only if its input was measured or entered. */
 
-export interface Cause {
+interface Cause {
   readonly verdict: Verdict;
   readonly headline: string;
   readonly remedy: string;

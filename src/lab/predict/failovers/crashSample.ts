@@ -16,7 +16,7 @@ const FEWEST_MISSES = 10;
 /** Factor by which a setting must exceed a limit for its sample to end early. Closer ones are simulated in full. */
 const CLEAR_EXCESS = 1.25;
 
-export interface Limits {
+interface Limits {
   readonly p99DowntimeMs: number;
   readonly splitVotes: number;
 }

@@ -15,7 +15,7 @@ const RAREST_HOLD_UP = 0.002;
 const ROUNDING = 1e-9;
 
 /** The messages that a follower receives from a leader that crashes at time 0. */
-export interface Received {
+interface Received {
   /** Arrival time of the last message that precedes `laterMs`. */
   heardMs: number;
   /** Arrival times of the messages that a timeout or another server's request may precede. */

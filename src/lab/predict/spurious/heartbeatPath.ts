@@ -111,7 +111,7 @@ export function silenceAfter(path: Path, rules: ElectionRules, arrivalMs: number
 }
 
 /** Probabilities that no heartbeat arrives in a time window, split by what happens to the heartbeat sent at time 0. */
-export interface Silence {
+interface Silence {
   /** Probability of a silent window if the heartbeat sent at time 0 arrives just before it. */
   readonly after: number;
   /** Probability of a silent window with the heartbeat sent at time 0 lost or arriving after the window. */

@@ -14,7 +14,7 @@ const CHANCES = Array.from({ length: 18 }, (_, at) => 10 ** (-(at + 1) / 2));
 const FINEST = 1 / 32;
 const ROUNDING_MS = 1e-6;
 
-export interface LateHeartbeat {
+interface LateHeartbeat {
   /** The probability that a silence includes a heartbeat that is at least this late. */
   readonly chance: number;
   /** The rules as they apply to that heartbeat. */

@@ -21,7 +21,7 @@ const ERROR_PER_ARRIVAL = 0.005;
 const KEPT_TIMINGS = 32;
 
 /** The state of a follower's replies at one point of `TAIL_GRID`. */
-export interface ReplyMoment {
+interface ReplyMoment {
   /** Probability per heartbeat that the leader's patience with the follower ends at this point. */
   readonly expires: number;
   /** Probability that the leader's patience with the follower has already ended. */

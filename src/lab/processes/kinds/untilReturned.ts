@@ -7,7 +7,7 @@ import type { TrialAttempt } from '../trialAttempt';
 const DELIVERY_MS = 3;
 
 /** The return of a node that was paused or cut off. Times are cluster ms. */
-export interface Return {
+interface Return {
   /** Scheduled time of the disturbance, from which the trial's time cap is measured. */
   readonly scheduledMs: number;
   readonly returnedMs: number;

@@ -17,7 +17,7 @@ import {
 
 /** This file fills the Advisor's environment from its fields, a preset or the cluster on Live. */
 
-export interface EnvironmentPreset extends Pick<StatedEnvironment, 'assumed'> {
+interface EnvironmentPreset extends Pick<StatedEnvironment, 'assumed'> {
   readonly name: string;
   readonly about: string;
 }

@@ -40,7 +40,7 @@ import type { SettledTable } from './tableStore';
 /** A part of the note, or the reason why it is missing. */
 export type Part<Content> = Content | { readonly whyNone: string };
 
-export interface LiveNote extends SettledTable {
+interface LiveNote extends SettledTable {
   readonly request: AdviceRequest;
   readonly width: Part<Chart>;
   readonly minimum: Part<{ readonly request: AdviceRequest; readonly tradeOff: TradeOff }>;

@@ -40,7 +40,7 @@ export interface WordedEvidence extends Evidence {
   readonly idOf: (place: number) => number;
 }
 
-export interface LiveWords {
+interface LiveWords {
   readonly verdict: VerdictWords;
   readonly warnings: readonly string[];
   /** The reason for the advice, or ''. */

@@ -29,7 +29,7 @@ import { useResultsStore } from './resultsStore';
 import { usePoolRun } from './usePoolRun';
 
 /** The content of the current screen, on which the Export, Report and Timelines actions operate. */
-export type Subject =
+type Subject =
   | {
       readonly type: 'run';
       readonly name: string;

@@ -5,7 +5,7 @@ import { wasCancelled } from '../../../shared/contract/bridge';
 /** Number of answers cached, so that returning to earlier settings shows them immediately. */
 const KEPT = 100;
 
-export interface LabQuestions<Question, Answer> {
+interface LabQuestions<Question, Answer> {
   /** Returns the questions that the screen needs answered, the most urgent first. */
   readonly wanted: () => readonly Question[];
   /** Returns the cache key, which must differ whenever the answer may. */

@@ -41,7 +41,7 @@ export interface Evidence {
 }
 
 /** The main action. */
-export type Step = 'decideTarget' | 'compare' | 'measure' | 'measureMore' | 'use' | 'export';
+type Step = 'decideTarget' | 'compare' | 'measure' | 'measureMore' | 'use' | 'export';
 
 export interface Judgement {
   readonly step: Step;

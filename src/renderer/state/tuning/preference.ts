@@ -15,7 +15,7 @@ export function withRangeOfNode(
   return withNodeTimeouts(settings, isUsual ? others : [...others, { node, range }]);
 }
 
-export interface Preference {
+interface Preference {
   readonly name: string;
   readonly nodes: readonly NodeId[];
 }

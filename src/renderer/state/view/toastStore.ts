@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch, type Ref } from 'vue';
 import { same } from '../../../shared/basics/same';
 
-export interface ToastAction {
+interface ToastAction {
   readonly label: string;
   readonly run: () => void;
   /** Reactive check that the action still does what the toast says. The toast is dismissed once it fails. */

@@ -24,7 +24,7 @@ export const MANUAL_PAGES: Readonly<Record<Screen, string>> = {
 };
 
 export const THEMES = ['system', 'light', 'dark'] as const;
-export type Theme = (typeof THEMES)[number];
+type Theme = (typeof THEMES)[number];
 
 /** The quantity that the commit chart plots; `lag` is each node's distance from the highest commit index. */
 export const COMMIT_MODE_NAMES = ['index', 'rate', 'lag', 'latency'] as const;
@@ -33,7 +33,7 @@ export type CommitMode = (typeof COMMIT_MODE_NAMES)[number];
 /** How the plot of terms and commits draws terms: as a lane of roles per node, or as lines of term over time. */
 export type TermsMode = 'lanes' | 'lines';
 
-export type LowerRow = 'charts' | 'logs';
+type LowerRow = 'charts' | 'logs';
 
 export const DESIGN_VIEWS = ['width', 'minimum', 'failures'] as const;
 

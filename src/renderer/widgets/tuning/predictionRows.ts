@@ -9,7 +9,7 @@ import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
 export const PAUSE_ABOUT = `The longest pause of the leader that causes no election, ${NO_LOST_HEARTBEAT}.`;
 
-export interface PredictionRow {
+interface PredictionRow {
   readonly name: string;
   readonly about: string;
   readonly predicted: string;
@@ -17,7 +17,7 @@ export interface PredictionRow {
 }
 
 /** Table row for the predicted rate of spurious elections, which occur without a leader crash. */
-export interface SpuriousRow extends Pick<PredictionRow, 'name' | 'about' | 'predicted'> {
+interface SpuriousRow extends Pick<PredictionRow, 'name' | 'about' | 'predicted'> {
   readonly source: string;
   /** Short note on whether the stalls behind the prediction were measured or only assumed. */
   readonly stalls: string;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../shared/basics/ids';
 import { useViewStore } from '../../state/view/viewStore';
 
 /** Number of distinct node colours. Colours repeat from the ninth node on, in charts with another dash pattern. */
-export const NODE_COLOURS = 8;
+const NODE_COLOURS = 8;
 export const TERM_COLOURS = 6;
 
 /** The theme's colours, resolved to `rgb(…)` strings for drawing on a canvas. */

@@ -13,12 +13,12 @@ export interface Links {
 }
 
 /** The values of the fields. The latency and the round trips are without the jitter. */
-export interface ShownLinks extends Links {
+interface ShownLinks extends Links {
   readonly jitterMs: number;
 }
 
 /** The settings after an edit, and a sentence about what changed besides the edited field, or null if nothing did. */
-export interface Edited<Settings> {
+interface Edited<Settings> {
   readonly settings: Settings;
   readonly note: string | null;
 }

@@ -16,7 +16,7 @@ import { sitesInUse } from './linkEdits';
 
 /** This file holds the form of the Sites dialog. A site has a key, so that it keeps its round trips when renamed. */
 
-export interface DraftSite {
+interface DraftSite {
   readonly key: number;
   readonly name: string;
 }
@@ -29,7 +29,7 @@ export interface SitesDraft {
   readonly entered: readonly { readonly from: number; readonly to: number; readonly delay: Distribution }[];
 }
 
-export interface DraftRoundTrip {
+interface DraftRoundTrip {
   readonly delay: Distribution;
   readonly source: 'measured' | 'entered' | 'built in' | 'assumed';
 }

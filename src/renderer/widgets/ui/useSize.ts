@@ -1,6 +1,6 @@
 import { onBeforeUnmount, onMounted, shallowRef, type ShallowRef } from 'vue';
 
-export interface Size {
+interface Size {
   readonly width: number;
   readonly height: number;
 }

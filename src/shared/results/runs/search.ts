@@ -13,7 +13,7 @@ import { titleOfRun } from './title';
 /** This file says by what a run is found: every label that the window or `raft-lab runs` shows, and its settings. */
 
 /** A run whose results may not have been read. */
-export type SearchedRun = RunHead & Partial<Pick<RunInfo, 'summary' | 'damage'>>;
+type SearchedRun = RunHead & Partial<Pick<RunInfo, 'summary' | 'damage'>>;
 
 /** @param runs all runs of a folder, newest first */
 export function searchRuns(runs: readonly RunInfo[], query: string): RunInfo[] {

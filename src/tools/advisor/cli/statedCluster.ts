@@ -21,7 +21,7 @@ import { SIMULATED_FLAGS, type QuestionFlags, type Texts } from './questionFlags
 
 /** This file resolves the defaults of `predict`, and of `advise` for the built-in nodes. */
 
-export interface StatedCluster {
+interface StatedCluster {
   readonly cluster: ClusterDescription;
   /** The part of `cluster` that `predict --json` has under that key. */
   readonly settings: ClusterSettings;

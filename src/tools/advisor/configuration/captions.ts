@@ -23,7 +23,7 @@ interface Caption {
 }
 
 /** Recognises one kind of line that starts a part. */
-export type Boundary = (line: string) => Caption | null;
+type Boundary = (line: string) => Caption | null;
 
 const LONGEST_CAPTION = 300;
 const LONGEST_HEADING_WORDS = 5;

@@ -4,7 +4,7 @@ import { canonical } from '../../../shared/basics/same';
 import { rarestMessages, waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import type { SystemSetting } from '../../../shared/systems/system';
 
-export interface Server {
+interface Server {
   readonly name: string;
   readonly setting: SystemSetting;
 }
