@@ -7,7 +7,6 @@ import * as z from 'zod/mini';
  */
 
 export const transportSchema = z.enum(['udp', 'tcp']);
-export type Transport = z.infer<typeof transportSchema>;
 
 export const traitsShape = {
   /** With `tcp`, each link delivers in order, and resends a lost message. The nodes still use their UDP sockets. */

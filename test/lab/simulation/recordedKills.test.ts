@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { Failovers } from '../../../src/lab/predict/failovers/failover';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
 import { wilson } from '../../../src/shared/basics/proportion';
-import { readKeys } from '../../../src/tools/advisor/configuration/readKeys';
+import { readKeys } from '../../shared/systems/readKeys';
 import { fixturePath } from '../../testData';
 
 const ONE_MACHINE = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { systemIdSchema, SYSTEMS, type SystemId } from '../../../src/shared/systems';
-import { readKeys } from '../../../src/tools/advisor/configuration/readKeys';
+import { readKeys } from './readKeys';
 
 /** What the keys in a text come to, in short; or why they cannot be read. */
 function keysIn(system: SystemId, text: string): string {

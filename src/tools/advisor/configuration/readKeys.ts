@@ -12,11 +12,7 @@ import { sectionsIn, treesIn } from './sections';
 import { serversAmong } from './servers';
 import { withoutUnloaded } from './unloadedFiles';
 import { unusedTimeouts, type UnusedTimeouts } from './unusedTimeouts';
-import type {
-  Configuration as OneConfiguration,
-  Problem,
-  SystemSetting,
-} from '../../../shared/systems/system';
+import type { Configuration as OneConfiguration, Problem } from '../../../shared/systems/system';
 
 export interface Configuration extends OneConfiguration, UnusedTimeouts {
   /** Set if the text lists servers that differ. `setting` is then the one with the shortest timeout. */
@@ -124,9 +120,4 @@ function combined(
     return { ...whole, ...('setting' in whole && { unsetVariables }) };
   const scope = `Only the values that apply to ${namesOf(servers)} were used.`;
   return { ...read, origin: [...origin, scope] };
-}
-
-export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {
-  const read = readConfiguration(id, pasted);
-  return 'problem' in read ? read : read.setting;
 }
