@@ -1,5 +1,4 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { toBase64 } from '@exodus/bytes/base64.js';
 import { blocksOf, type Block, type Parts } from '../blocks/blocks';
 import type { Labelled } from '../results/labels';
 import { blockMarkup } from './blockMarkup';
@@ -19,7 +18,7 @@ interface Report extends Partial<Pick<Labelled, 'tags' | 'note'>> {
 /** Content Security Policy: no requests, no scripts, and only the inline style sheet, allowed by its hash. */
 const POLICY = [
   "default-src 'none'",
-  `style-src 'sha256-${toBase64(sha256(new TextEncoder().encode(REPORT_STYLE)))}'`,
+  `style-src 'sha256-${sha256(new TextEncoder().encode(REPORT_STYLE)).toBase64()}'`,
   "base-uri 'none'",
   "form-action 'none'",
 ].join('; ');

@@ -95,21 +95,13 @@ export function chunkReader(): (from: LogFile, offset: number) => Promise<string
 }
 
 /** Reads one chunk of a file as base64. Rejects with a message for the user if the file cannot be read. */
-function base64Chunk({ name, file }: LogFile, offset: number): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => {
-      const url = typeof reader.result === 'string' ? reader.result : '';
-      const comma = url.indexOf(',');
-      resolve(comma === -1 ? '' : url.slice(comma + 1));
-    };
-    reader.onerror = () => {
-      reject(
-        new Error(
-          `${name} cannot be read: you may lack permission, or it has changed since it was added. Remove it, and add a copy.`,
-        ),
-      );
-    };
-    reader.readAsDataURL(file.slice(offset, offset + CHUNK_BYTES));
-  });
+async function base64Chunk({ name, file }: LogFile, offset: number): Promise<string> {
+  try {
+    return new Uint8Array(await file.slice(offset, offset + CHUNK_BYTES).arrayBuffer()).toBase64();
+  } catch (cause) {
+    throw new Error(
+      `${name} cannot be read: you may lack permission, or it has changed since it was added. Remove it, and add a copy.`,
+      { cause },
+    );
+  }
 }

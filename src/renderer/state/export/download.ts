@@ -11,7 +11,7 @@ export function download({ fileName, path }: FileOffer): void {
 
 /** Has the browser save content without the lab. */
 export function downloadOffline(fileName: string, { text, encoding }: WindowContent): void {
-  const bytes = encoding === 'utf8' ? text : Uint8Array.from(atob(text), (byte) => byte.charCodeAt(0));
+  const bytes = encoding === 'utf8' ? text : Uint8Array.fromBase64(text);
   const url = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
   clickLink(url, fileName);
   setTimeout(() => {

@@ -66,9 +66,7 @@ export class Input {
   }
 
   async read(length: number): Promise<Buffer> {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of this.upTo(this.position + length)) pieces.push(piece);
-    return Buffer.concat(pieces);
+    return Buffer.concat(await Array.fromAsync(this.upTo(this.position + length)));
   }
 
   /** Yields the remaining bytes. Unlike the other reads, it does not throw at the end. */
