@@ -9,8 +9,8 @@ import { removeAbandonedData } from '../lab/runs/nodeData';
 import { sweepsFolderFor } from '../lab/sweep/sweepFiles';
 
 /** The default folder of runs: RAFT_LAB_RUNS, else `runs` in the current folder. */
-export function defaultRunsFolder(env: NodeJS.ProcessEnv = process.env): string {
-  return resolve(env['RAFT_LAB_RUNS'] ?? 'runs');
+export function defaultRunsFolder(): string {
+  return resolve(process.env['RAFT_LAB_RUNS'] ?? 'runs');
 }
 
 /**

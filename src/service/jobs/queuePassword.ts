@@ -4,6 +4,6 @@ import { parseQueueAddress, type QueueAddress } from '../../shared/sweep/queueAd
 export const PASSWORD_VARIABLE = 'RAFT_LAB_QUEUE_PASSWORD';
 
 /** Parses a queue's address, with the password from the environment. @throws LabError `bad-argument` if invalid */
-export function queueAddressOf(text: string, env: NodeJS.ProcessEnv = process.env): QueueAddress {
-  return parseQueueAddress(text, env[PASSWORD_VARIABLE] ?? null);
+export function queueAddressOf(text: string): QueueAddress {
+  return parseQueueAddress(text, process.env[PASSWORD_VARIABLE] ?? null);
 }

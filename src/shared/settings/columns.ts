@@ -89,8 +89,8 @@ export function predictionBeside({ experiment, unknownSettings = [] }: Tested): 
 }
 
 /** Returns the setting columns that a file with these columns lacks. */
-export function columnsBesides(names: readonly string[], among = SETTING_COLUMNS): SettingColumn[] {
-  return among.filter(({ name }) => !names.includes(name));
+export function columnsBesides(names: readonly string[]): SettingColumn[] {
+  return SETTING_COLUMNS.filter(({ name }) => !names.includes(name));
 }
 
 /** Returns a result's fields in these columns. An unknown setting has an empty field. */

@@ -86,16 +86,12 @@ export function itemsIn(list: string): string[] {
     .map((item) => item.trim());
 }
 
-/** Returns a copy of the flag that defaults to `absent`. Help shows `inWords` as the default. */
-export function withDefault<Value>(
-  given: Flag<Value | undefined>,
-  absent: Value,
-  inWords = String(absent),
-): Flag<Value> {
+/** Returns a copy of the flag that defaults to `absent`. */
+export function withDefault<Value>(given: Flag<Value | undefined>, absent: Value): Flag<Value> {
   return {
     ...given,
     absent,
-    defaultInWords: inWords,
+    defaultInWords: String(absent),
     read: (texts, name) => given.read(texts, name) ?? absent,
   };
 }

@@ -13,18 +13,12 @@ export function pointsOf(series: Series, { fromMs, toMs }: Stretch): Point[] {
 
 /**
  * Downsamples a series in [fromMs, toMs] for drawing, keeping the minimum and maximum of each of `buckets` equal time
- * slices, in time order. `x` is seconds relative to `toMs` (≤ 0), and `y` is `scale(value)`. The last value before
- * `fromMs` is carried to the left edge, and gaps (NaN) are preserved.
+ * slices, in time order. `x` is seconds relative to `toMs` (≤ 0). The last value before `fromMs` is carried to the
+ * left edge, and gaps (NaN) are preserved.
  */
-export function minMaxBuckets(
-  series: Series,
-  fromMs: number,
-  toMs: number,
-  buckets: number,
-  scale: (value: number) => number = (v) => v,
-): Point[] {
+export function minMaxBuckets(series: Series, fromMs: number, toMs: number, buckets: number): Point[] {
   const points: Point[] = [];
-  const add = (timeMs: number, value: number) => points.push({ x: (timeMs - toMs) / 1000, y: scale(value) });
+  const add = (timeMs: number, value: number) => points.push({ x: (timeMs - toMs) / 1000, y: value });
   const first = series.firstFrom(fromMs);
   if (first > 0 && !Number.isNaN(series.value(first - 1))) add(fromMs, series.value(first - 1));
   const sliceMs = Math.max(1, toMs - fromMs) / buckets;
