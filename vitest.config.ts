@@ -29,7 +29,7 @@ const EVERY_PROJECT = {
   exclude: otherTier,
   isolate: false,
   restoreMocks: true,
-  setupFiles: ['test/processorTime.ts'],
+  setupFiles: ['test/processorTime.ts', 'test/seededRuns.ts'],
 };
 
 const COMPUTING = { ...EVERY_PROJECT, execArgv: COMPUTING_FLAGS };

@@ -3,14 +3,15 @@ import { median } from 'simple-statistics';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seededRandom } from '../../src/node/random';
 import { percent } from '../../src/shared/basics/format';
+import { seeds } from '../seeds';
 import { LabWindow, type Row } from './labWindow';
 import { launchChromium, QUIET, serveLab } from './support';
 
 /**
- * `RAFT_LAB_WALKS=3,4,5` takes other seeds. A seed decides the actions; real nodes decide who leads. The default walk
- * adds and removes a node, pools runs, and measures, reloads and leaves a lesson both with and without a fault.
+ * A seed decides the actions; real nodes decide who leads. The usual walk adds and removes a node, pools runs, and
+ * measures, reloads and leaves a lesson both with and without a fault.
  */
-const SEEDS = (process.env['RAFT_LAB_WALKS'] ?? '2415').split(',').map(Number);
+const SEEDS = seeds(1, 2415);
 /** A round has every action. */
 const ROUNDS = 2;
 const RAW_ERROR = /undefined|NaN|\[object |Error:|Invalid input|Unrecognized key|\b(cluster|conditions)\.\w+/;

@@ -11,7 +11,8 @@ import { faultActionSchema } from '../../src/shared/experiment/faultSchedule';
 import type { SkipReason } from '../../src/shared/experiment/skippedFaults';
 import { startingSettings } from '../../src/shared/scenario/scenario';
 import { parseScenario } from '../../src/tools/scenarios/scenarioFile';
-import { drawFault, seeds } from './randomFaults';
+import { seeds } from '../seeds';
+import { drawFault } from './randomFaults';
 import { startCluster } from './support';
 
 /**

@@ -8,6 +8,7 @@ import { etcd } from '../../src/lab/systems/etcd';
 import { freePort } from '../../src/lab/systems/freePort';
 import { findProgram } from '../../src/lab/systems/program';
 import { SyncGate, type GateCommand } from '../../src/lab/systems/syncGate';
+import { seededRandom } from '../../src/node/random';
 import { NO_DELAY } from '../../src/shared/delays/distribution';
 import { until } from './support';
 
@@ -67,7 +68,7 @@ export async function etcdMembers(
         env: {},
         stdio: ['ignore', 'ignore', 'pipe', gate ? 'pipe' : 'ignore'],
       });
-      syncs = gate && new SyncGate(child, NO_DELAY, Math.random);
+      syncs = gate && new SyncGate(child, NO_DELAY, seededRandom(1));
       child.stderr!.on('data', (text) => (log += String(text)));
       await until(`${address} serves clients`, () => log.includes('serving client traffic'));
     };

@@ -21,8 +21,3 @@ export function drawFault(
   if (type === 'slowDisk') return { type, node: one(nodes), delay: one([null, { kind: 'fixed', ms: 5 }]) };
   return { type, node: one(nodes) };
 }
-
-/** The seeds of a differential test: the usual ones, or as many as `RAFT_LAB_SEEDS` says. */
-export function seeds(usual: number): number[] {
-  return serverIds(Number(process.env['RAFT_LAB_SEEDS'] ?? usual));
-}

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { seededRandom } from '../../src/node/random';
 import { serverIds } from '../../src/shared/basics/ids';
 import type { FaultSchedule } from '../../src/shared/experiment/faultSchedule';
-import { drawFault, seeds } from '../processes/randomFaults';
+import { drawFault } from '../processes/randomFaults';
+import { seeds } from '../seeds';
 import { at, CHANGE_MS, onBothEngines } from './bothEngines';
 
 /** Bursts of faults a few ms apart, with a membership change between them. A keeps running, and so keeps leading. */

@@ -17,7 +17,6 @@ import { systemIdSchema } from '../../src/shared/systems';
 import { readConfiguration } from '../../src/tools/advisor/configuration/readKeys';
 import { fixturePath } from '../testData';
 
-const SEED = 26;
 const DELAY_FOLDERS = ['advise/disk', 'advise/logs', 'predict/delays', 'predict/ping'];
 const CONFIGURATION_FOLDERS = ['advise/configuration', 'run'];
 const TOKENS = [
@@ -95,7 +94,7 @@ it.each<[string, (text: string) => unknown, readonly string[], number]>([
     fc.property(damaged(texts), (text) => {
       expect(crashOf(() => parse(text))).toBeNull();
     }),
-    { seed: SEED, numRuns },
+    { numRuns },
   );
 });
 
@@ -105,7 +104,7 @@ it('a duration is a number or null', async () => {
     fc.property(damaged(['1m30s', '0.15 s']), (text) => {
       expect(durationMs(text)).not.toBeNaN();
     }),
-    { seed: SEED, numRuns: 500 },
+    { numRuns: 500 },
   );
 });
 

@@ -10,10 +10,11 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { describeCluster } from '../../../src/shared/predict/description';
 import { electionRules } from '../../../src/lab/predict/electionRules';
+import { caseCount } from '../../seeds';
 import { trialWith } from '../trial/trials';
 
 /** `RAFT_LAB_SEEDS=1000` gives the figures of docs/measurements.md. */
-const CONTESTS = Number(process.env['RAFT_LAB_SEEDS'] ?? 100);
+const CONTESTS = caseCount(100);
 /** Trials per range at the usual time limit and at the end of the continuation, on a machine that just gets 500. */
 const TRIALS = { usual: 500, continued: 2000 };
 const BATCH = 5;

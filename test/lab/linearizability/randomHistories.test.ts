@@ -5,11 +5,12 @@ import { Budget } from '../../../src/lab/linearizability/budget';
 import { decide, excerptOf } from '../../../src/lab/linearizability/excerpt';
 import { TracedClients } from '../../../src/lab/linearizability/tracedClients';
 import type { ClientEvent } from '../../../src/shared/safety/clientEvent';
+import { caseCount } from '../../seeds';
 import { someOrderExplains } from './everyOrder';
 import { answersIn, clientsChecked, evidenceOf } from './histories';
 import { simulatedClients, type Workload } from './simulatedClients';
 
-const RUNS = Number(process.env['RAFT_LAB_SEEDS'] ?? 1500);
+const RUNS = caseCount(1500);
 
 function workloads(stepsPerTick: fc.Arbitrary<number> | null): fc.Arbitrary<Workload> {
   return fc.record(
@@ -56,7 +57,7 @@ describe('the verdict on random histories', () => {
         expect([history.checked, history.undecided]).toEqual([answersIn(events), 0]);
         if (!isExplained) expect(someOrderExplains(inOneFile(evidenceOf(history)))).toBe(false);
       }),
-      { numRuns: RUNS, seed: 27 },
+      { numRuns: RUNS },
     );
     expect(Math.min(found.true, found.false)).toBeGreaterThan(RUNS / 5);
   });
@@ -76,7 +77,7 @@ describe('the verdict on random histories', () => {
             0,
           ]);
         }),
-        { numRuns: RUNS / 25, seed: 27 },
+        { numRuns: RUNS / 25 },
       );
     },
   );
@@ -92,7 +93,7 @@ describe('the verdict on random histories', () => {
         else if (history.undecided === 0) expect(someOrderExplains(events)).toBe(true);
         else undecided += 1;
       }),
-      { numRuns: RUNS / 3, seed: 27 },
+      { numRuns: RUNS / 3 },
     );
     expect(undecided).toBeGreaterThan(0);
   });
@@ -150,6 +151,6 @@ it('no excerpt of a linearizable history is taken for a violation', { timeout: 6
       const records = timeline.calledIn(0, timeline.end);
       expect(decide(excerptOf(records, from, from + length), new Budget(1e8))).toBe('holds');
     }),
-    { numRuns: 2 * RUNS, seed: 27 },
+    { numRuns: 2 * RUNS },
   );
 });

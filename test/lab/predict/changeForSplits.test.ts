@@ -52,7 +52,7 @@ const clusters = fc
   }));
 
 it('no change for the sake of split votes lengthens the mean of the slowest 5% by more than a tenth', async () => {
-  const slowdowns = (await fc.sample(clusters, { seed: 1, numRuns: 16 }))
+  const slowdowns = (await fc.sample(clusters, { numRuns: 16 }))
     .map((cluster) => ({ cluster, factor: slowdownOf(cluster) }))
     .filter(({ factor }) => factor !== null);
   expect(slowdowns.length).toBeGreaterThanOrEqual(3);

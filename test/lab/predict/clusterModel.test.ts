@@ -64,7 +64,7 @@ it('messages arrive by their time, and simultaneous ones in the order of sending
       if (message !== undefined) queue.take(message);
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
 
 describe('the model of a cluster', () => {

@@ -11,10 +11,10 @@ import { describeExperiment } from '../../../src/shared/predict/description';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
+import { seeds } from '../../seeds';
 import { requestFor } from '../../tools/advisor/requests';
 import { clusterWithGoal } from './randomClusters';
 
-const CLUSTERS = Number(process.env['RAFT_LAB_ADVICE_RUNS'] ?? 8);
 const CRASHES = 1500;
 
 /** Expects that not significantly more than 1% of the downtimes exceed the goal. */
@@ -39,7 +39,7 @@ const KNOWN = [
     900,
   ],
 ] as const;
-const DRAWN = Array.from({ length: CLUSTERS }, (_, at) => [clusterWithGoal(at + 1), null] as const);
+const DRAWN = seeds(8).map((seed) => [clusterWithGoal(seed), null] as const);
 
 it.each([...KNOWN, ...DRAWN])('a goal is met on the Raft core, idle and busy: %s', async (flags, pauseMs) => {
   const {

@@ -12,14 +12,11 @@ import { ASSUMED_WRITE } from '../../../src/shared/experiment/chargedWrites';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/adviceRequest';
 import { onBadDay } from '../../../src/shared/results/rangeRule';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
+import { IS_COUNT_GIVEN, seeds } from '../../seeds';
 import { DRAWS, EXCLUDED, lossyOrSlowCluster, randomCluster } from './randomClusters';
 
-/** `RAFT_LAB_SEEDS=200` tries more clusters, and watches each for longer. `RAFT_LAB_FIRST_SEED` selects other ones. */
-const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 1 } = process.env;
-const seeds = (usually) =>
-  serverIds(Number(RAFT_LAB_SEEDS ?? usually)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
 /** The work of one simulation, in heartbeats and commands sent to a follower. */
-const MESSAGES = RAFT_LAB_SEEDS === undefined ? 8000 : 80_000;
+const MESSAGES = IS_COUNT_GIVEN ? 80_000 : 8000;
 const TRIALS = 2;
 /** The chance below which a count of elections refutes the promised rate. */
 const SIGNIFICANT = 1e-4;
@@ -141,7 +138,7 @@ it.each([
   );
 });
 
-it.each([...(RAFT_LAB_SEEDS === undefined ? KNOWN : []), ...seeds(2).map(randomCluster)])(
+it.each([...(IS_COUNT_GIVEN ? [] : KNOWN), ...seeds(2).map(randomCluster)])(
   'the advice holds on the Raft core: %s',
   async (flags) => {
     const promise = await promiseFor(flags);

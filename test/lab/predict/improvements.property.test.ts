@@ -1,15 +1,13 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
-import { serverIds } from '../../../src/shared/basics/ids';
 import { sitesOf } from '../../../src/shared/delays/places';
 import { TAIL_SHARE } from '../../../src/shared/results/rangeRule';
 import { experimentIn, raftLab } from '../../main/cli/raftLab';
+import { IS_COUNT_GIVEN, seeds } from '../../seeds';
 import { randomCluster } from './randomClusters';
 
-/** `RAFT_LAB_SEEDS=200` tries more clusters. `RAFT_LAB_FIRST_SEED` selects other ones. */
-const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 8 } = process.env;
-const SEEDS = serverIds(Number(RAFT_LAB_SEEDS ?? 2)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
+const SEEDS = seeds(2, 8);
 const TRIALS = 3000;
 
 const WITH_OFFERS = [
@@ -91,6 +89,6 @@ it.each(SEEDS.map((seed) => open(randomCluster(seed))))(
   'so does any for a random cluster: %s',
   async (flags) => {
     // The two default clusters have offers. About half of the others have none.
-    expect(await checkOffers(flags)).toBeGreaterThanOrEqual(RAFT_LAB_SEEDS === undefined ? 1 : 0);
+    expect(await checkOffers(flags)).toBeGreaterThanOrEqual(IS_COUNT_GIVEN ? 0 : 1);
   },
 );

@@ -7,7 +7,6 @@ import { withShownFigures } from '../../../src/lab/predict/shownFigures';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { summarise } from '../../../src/lab/trial/summary';
 import { cached } from '../../../src/shared/basics/cache';
-import { serverIds } from '../../../src/shared/basics/ids';
 import { FAILURE_NAMES } from '../../../src/shared/cluster/failures';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { whyNotFailureIn } from '../../../src/shared/experiment/failureTrials';
@@ -17,16 +16,12 @@ import { describeExperiment } from '../../../src/shared/predict/description';
 import { withChange } from '../../../src/shared/predict/improvement';
 import { SETTINGS } from '../../../src/shared/settings/settings';
 import { experimentIn } from '../../main/cli/raftLab';
+import { IS_COUNT_GIVEN, seeds } from '../../seeds';
 import { improvableCluster } from './randomClusters';
 
-/** `RAFT_LAB_SEEDS=200` tries more clusters. `RAFT_LAB_FIRST_SEED` selects other ones. */
-const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 1 } = process.env;
-/** Few clusters that between them get every kind of offer. */
-const USUAL = [7, 11, 12, 19, 25, 26].map(improvableCluster);
-const CLUSTERS =
-  RAFT_LAB_SEEDS === undefined
-    ? USUAL
-    : serverIds(Number(RAFT_LAB_SEEDS)).map((n) => improvableCluster(n - 1 + Number(RAFT_LAB_FIRST_SEED)));
+/** The seeds of a few clusters that between them get every kind of offer. */
+const USUAL = [7, 11, 12, 19, 25, 26];
+const CLUSTERS = (IS_COUNT_GIVEN ? seeds(USUAL.length) : USUAL).map(improvableCluster);
 const TRIALS = 3;
 const SAMPLE = { elections: 2000, seed: 1 };
 

@@ -86,7 +86,7 @@ it('calculated and simulated spurious elections agree within a factor of two whe
       expect(calculated).toBeGreaterThan(elections / FACTOR);
       countable.push(cluster);
     }),
-    { seed: 1, numRuns: 120, endOnFailure: true },
+    { numRuns: 120, endOnFailure: true },
   );
   const wide = countable.filter((each) => each.electionTimeoutMaxMs > 10 * each.electionTimeoutMinMs);
   expect(countable.length).toBeGreaterThanOrEqual(COUNTABLE_CLUSTERS);
@@ -148,7 +148,7 @@ it('calculated and simulated spurious elections agree within a factor of three o
       expect(calculated).toBeGreaterThan(elections / FACTOR_WITH_SITES);
       countable.push(cluster);
     }),
-    { seed: 1, numRuns: 120, endOnFailure: true },
+    { numRuns: 120, endOnFailure: true },
   );
   for (const some of [countable, quiet]) {
     expect(some.length).toBeGreaterThanOrEqual(25);

@@ -88,7 +88,7 @@ describe.each([
       expect(ratio).toBeGreaterThan(LOWEST);
       expect(ratio).toBeLessThan(HIGHEST);
     });
-    await fc.assert(property, { seed: 1, numRuns: 24, endOnFailure: true });
+    await fc.assert(property, { numRuns: 24, endOnFailure: true });
     expect(countable).toBeGreaterThanOrEqual(5);
   });
 });
@@ -137,7 +137,7 @@ it.each(['tcp', 'udp'])(
         quiet += Number(counted < FEW);
       }
     });
-    await fc.assert(property, { seed: 1, numRuns: 36, endOnFailure: true });
+    await fc.assert(property, { numRuns: 36, endOnFailure: true });
     expect(Math.min(countable, quiet)).toBeGreaterThanOrEqual(5);
   },
 );

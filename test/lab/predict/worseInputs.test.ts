@@ -10,6 +10,7 @@ import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { describeCluster, describeExperiment } from '../../../src/shared/predict/description';
 import { experimentIn } from '../../main/cli/raftLab';
+import { caseCount, firstSeed } from '../../seeds';
 
 /** test/tools/advisor/doNoHarm.test.ts holds the same for the other systems. */
 
@@ -25,7 +26,7 @@ const LEVELS = {
   stallsPerDay: [0, 24, 5000],
 };
 const INPUTS = Object.keys(LEVELS);
-const RUNS = Number(process.env['RAFT_LAB_ADVICE_RUNS'] ?? 2);
+const RUNS = caseCount(2);
 
 const clusters = fc.record({
   settings: fc.record({
@@ -74,7 +75,7 @@ function expectRising(figures, slack) {
 }
 
 describe.each(INPUTS)('a higher %s', (input) => {
-  const seed = INPUTS.indexOf(input);
+  const seed = firstSeed(0) + INPUTS.indexOf(input);
 
   it('never gives fewer spurious elections', async () => {
     const property = fc.property(clusters, (cluster) => {

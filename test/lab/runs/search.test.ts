@@ -15,11 +15,13 @@ import { latencyCell, listNames, timeoutsCell } from '../../../src/shared/result
 import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { searchRuns, textsOfRun } from '../../../src/shared/results/runs/search';
 import { folderForTest } from '../../folders';
+import { firstSeed } from '../../seeds';
 import { copyRun } from './copiedRuns';
 import { variedRun } from './variedRuns';
 
+/** The usual seed gives the labels that the tests below name. */
 const sample = <T>(values: fc.Arbitrary<T>, numRuns: number): Promise<T[]> =>
-  fc.sample(values, { seed: 148, numRuns });
+  fc.sample(values, { seed: firstSeed(148), numRuns });
 const order = { by: 'started', descending: true } as const;
 const idsOf = (runs: readonly RunInfo[]): string[] => runs.map(({ runId }) => runId).sort();
 

@@ -153,7 +153,7 @@ describe('export and import', () => {
         expect(twice.unknownSettings?.toSorted()).toEqual(long.toSorted());
         if (long.length === 0) expect(twice.experiment).toEqual(experiment);
       }),
-      { numRuns: 80, seed: 148 },
+      { numRuns: 80 },
     );
   });
 

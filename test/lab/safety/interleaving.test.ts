@@ -81,7 +81,7 @@ describe('random events', () => {
         expect(verdictsOf(checkLive(mixed))).toEqual(verdictsOf(check(events)));
         for (const property of expected) found.add(property);
       }),
-      { seed: 27, numRuns: 5000 },
+      { numRuns: 5000 },
     );
     expect(found.size).toBe(6);
   });
@@ -95,7 +95,7 @@ describe('random events', () => {
         expect(verdictsOf(mixed)).toEqual(verdictsOf(check(events, NODES)));
         expectEvidence(mixed);
       }),
-      { seed: 27, numRuns: 5000 },
+      { numRuns: 5000 },
     );
   });
 });
@@ -122,7 +122,7 @@ async function expectSameInAnyOrder(events: readonly RaftEvent[], members?: read
       expect(verdictsOf(mixed)).toEqual(expected);
       expectEvidence(mixed);
     }),
-    { seed: 27, numRuns: 6 },
+    { numRuns: 6 },
   );
 }
 

@@ -7,6 +7,7 @@ import { faultActionSchema, type FaultAction } from '../../../src/shared/experim
 import { skippedFaultsInWords, skippedInSweep } from '../../../src/shared/experiment/skippedFaults';
 import { trialRecordSchema } from '../../../src/shared/results/trialColumns';
 import { drawFault } from '../../processes/randomFaults';
+import { seeds } from '../../seeds';
 import { simulated, summaryOf, trialsOf } from './experiments';
 
 const at = (atMs: number, action: FaultAction) => ({ atMs, action });
@@ -133,7 +134,7 @@ it('losing a committed entry with durability memory ends the run with an explana
 
 it.each(experimentKindSchema.options)('random schedules give valid trials of the kind %s', (kind) => {
   const types = faultActionSchema.options.map(({ shape }) => shape.type.value);
-  for (let seed = 1; seed <= Number(process.env['RAFT_LAB_SEEDS'] ?? 30); seed += 1) {
+  for (const seed of seeds(30)) {
     const random = seededRandom(seed);
     const nodes = 3 + (seed % 3);
     const timeline = Array.from({ length: 40 }, () =>

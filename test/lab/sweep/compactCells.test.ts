@@ -84,7 +84,7 @@ it('a sweep’s compact table has at most 36 columns, and every setting that is 
         if (others !== '') shared += 1;
       }
     }),
-    { numRuns: 40, seed: 148 },
+    { numRuns: 40 },
   );
   expect(shared).toBeGreaterThan(0);
 });

@@ -81,8 +81,6 @@ const ODD = [
     '=1+1',
   ],
 ];
-/** The same each time: a hunt takes others, and more runs. */
-const SEED = 20_261_121;
 const odd = fc.oneof(fc.constantFrom(...ODD), fc.string({ unit: 'grapheme', maxLength: 12 }));
 
 /** What was thrown is for people: one or more lines that say something. */
@@ -131,7 +129,7 @@ describe('odd input', () => {
         doesOrSays(() => experimentIn('', ...given), ['bad-argument', 'bad-file']);
         doesOrSays(() => sweepIn('', ...given, `--vary=latency=${values}`), ['bad-argument', 'bad-file']);
       }),
-      { seed: SEED, numRuns: 1000 },
+      { numRuns: 1000 },
     );
   });
 
@@ -149,7 +147,7 @@ describe('odd input', () => {
           doesOrSays(() => parseEither(changes.reduce(changed, text), 'file.yaml'), ['bad-file']);
         },
       ),
-      { seed: SEED, numRuns: 1000 },
+      { numRuns: 1000 },
     );
   });
 
@@ -186,7 +184,7 @@ describe('odd input', () => {
             expect(await runs()).toEqual(before);
           }
         }),
-        { seed: SEED, numRuns: 400 },
+        { numRuns: 400 },
       );
     });
   });

@@ -1,11 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { caseCount, firstSeed } from '../../seeds';
 import { ChaosCluster } from './chaosCluster';
 
-/** The same schedules each time; with FIGURE3_RUNS, that many new ones. */
-const wantedRuns = process.env['FIGURE3_RUNS'];
-const RUNS =
-  wantedRuns === undefined ? { numRuns: 1500, seed: -855_290_260 } : { numRuns: Number(wantedRuns) };
+/** The usual seed is one that has found a fault in the core. */
+const RUNS = { numRuns: caseCount(1500), seed: firstSeed(-855_290_260) };
 
 const pick = fc.nat(1000);
 

@@ -16,6 +16,5 @@ it('HmacSha256 gives the same tags as Node’s own HMAC, message after message',
         );
       },
     ),
-    { seed: 1 },
   );
 });

@@ -18,11 +18,12 @@ import { useVerdictStore } from '../../../src/renderer/state/subject/verdictStor
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
 import { useViewStore } from '../../../src/renderer/state/view/viewStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { caseCount } from '../../seeds';
 import { settle, stubBrowser } from '../support';
 import { connectDelayed } from './delayedLab';
 import { MarkedLab, markOf } from './markedLab';
 
-const WALKS = Number(process.env['RAFT_LAB_SEEDS'] ?? 150);
+const WALKS = caseCount(150);
 const fixed = (ms) => ({ latency: { kind: 'fixed', ms } });
 
 /** What the user has asked for, against which the files and the list of runs are checked. */
@@ -294,7 +295,7 @@ it('files and figures belong to the settings that they name, and Undo reverts on
     files += model.tables.length;
     undone += model.undone;
   });
-  await fc.assert(property, { seed: 1, numRuns: WALKS });
+  await fc.assert(property, { numRuns: WALKS });
   expect(files).toBeGreaterThan(WALKS / 3);
   expect(undone).toBeGreaterThan(WALKS / 10);
 });
@@ -308,7 +309,7 @@ it('the walks catch an export that reads the table after its wait', async () => 
   const property = ofWalks(async (replies, steps) => {
     await walk(replies, steps, readLate);
   });
-  await expect(fc.assert(property, { seed: 1, numRuns: WALKS, endOnFailure: true })).rejects.toMatchObject({
+  await expect(fc.assert(property, { numRuns: WALKS, endOnFailure: true })).rejects.toMatchObject({
     cause: { message: expect.stringContaining('the rows of the file') },
   });
 });

@@ -5,6 +5,7 @@ import { stuckLeaderInWords, stuckLeaderOf } from '../../../src/renderer/state/c
 import { serverIds } from '../../../src/shared/basics/ids';
 import { FAILURE_NAMES, type FailureName } from '../../../src/shared/cluster/failures';
 import { FIRST_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
+import { seeds } from '../../seeds';
 import { FakeCluster } from '../fakeCluster';
 
 const DESIGNS = {
@@ -70,7 +71,7 @@ describe('the words for a deaf leader', () => {
 
 it('under random cuts, a leader that is called stuck commits nothing, and CheckQuorum helps exactly where it is named', () => {
   const seen = { cured: 0, incurable: 0 };
-  for (let seed = 1; seed <= 150; seed += 1) {
+  for (const seed of seeds(150)) {
     const random = seededRandom(seed);
     const nodes = 4 + (seed % 2);
     const cluster = ledCluster({ nodes, preVote: random() < 0.7 }, seed);

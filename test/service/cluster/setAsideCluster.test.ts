@@ -16,7 +16,7 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { playableFailure } from '../../../src/shared/contract/playedFailures';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { FakeNodes, passing } from '../../lab/fakeNodes';
-import { seeds } from '../../processes/randomFaults';
+import { seeds } from '../../seeds';
 
 const SETTINGS = { ...DEFAULT_SETTINGS, durability: 'memory', places: parsePlaces('a+b+b+c+c@4') } as const;
 

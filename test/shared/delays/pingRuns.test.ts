@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../../../src/node/random';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 import { delayQuantile, medianOf } from '../../../src/shared/delays/delayTail';
+import { caseCount, firstSeed } from '../../seeds';
 import { pings } from './pings';
 
 type Times = (number | null)[];
@@ -118,9 +119,9 @@ describe('one gap of 15 pings in 40 runs', () => {
 });
 
 it('runs that differ only by chance are pooled', () => {
-  const random = seededRandom(1);
+  const random = seededRandom(firstSeed());
   const pick = <T>(...among: T[]): T => among[Math.floor(random() * among.length)]!;
-  const files = Array.from({ length: Number(process.env['RAFT_LAB_SEEDS'] ?? 200) }, () => {
+  const files = Array.from({ length: caseCount(200) }, () => {
     const [loss, baseMs, tailMs, spikes] = [
       pick(0, 0.01, 0.05, 0.3),
       pick(0.3, 20),

@@ -72,6 +72,6 @@ it('the margin takes at most a quarter of Live’s time limit, whatever the rang
       const experiment = fast(cluster, ranges);
       expect(leastTimeMs(experiment)).toBeLessThanOrEqual(timeLimitMs(true, [experiment]) / 4);
     }),
-    { numRuns: 500, seed: 1 },
+    { numRuns: 500 },
   );
 });

@@ -5,6 +5,7 @@ import { timeoutOf } from '../../../src/tools/advisor/candidates';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { SystemJudge } from '../../../src/tools/advisor/systemJudge';
 import { SYSTEMS, systemIdSchema, type SystemId } from '../../../src/shared/systems';
+import { caseCount, firstSeed } from '../../seeds';
 import { delay, requestFor } from './requests';
 import { useSmallSamples } from './smallSamples';
 
@@ -60,7 +61,7 @@ function requestOf({ system, nodes, observedForMs, levels }: Cluster, worse?: In
   });
 }
 
-const RUNS = Number(process.env['RAFT_LAB_ADVICE_RUNS'] ?? 15);
+const RUNS = caseCount(15);
 const ROUNDING = 1 - 1e-9;
 
 describe.each(INPUTS)('a higher %s', (input) => {
@@ -74,7 +75,7 @@ describe.each(INPUTS)('a higher %s', (input) => {
         expect(perDay(input)).toBeGreaterThanOrEqual(ROUNDING * perDay());
       }
     });
-    await fc.assert(property, { seed: 1, numRuns: 10 * RUNS });
+    await fc.assert(property, { numRuns: 10 * RUNS });
   });
 
   it('never gets a shorter timeout without a stated goal', async () => {
@@ -86,7 +87,7 @@ describe.each(INPUTS)('a higher %s', (input) => {
       expect(beforeMs).toBeGreaterThanOrEqual(timeoutOf(SYSTEMS[cluster.system].installed));
       expect(timeoutMs(input)).toBeGreaterThanOrEqual(beforeMs);
     });
-    await fc.assert(property, { seed: INPUTS.indexOf(input), numRuns: RUNS });
+    await fc.assert(property, { seed: firstSeed(0) + INPUTS.indexOf(input), numRuns: RUNS });
   });
 });
 
@@ -101,7 +102,7 @@ it('a stated goal lowers only a timeout that misses it, and only feasible advice
       isNeeded && isTooSlow ? 0 : timeoutOf(present.setting),
     );
   });
-  await fc.assert(property, { seed: 1, numRuns: 3 * RUNS });
+  await fc.assert(property, { numRuns: 3 * RUNS });
 });
 
 it('a stall that no setting survives leaves a remedy for the other causes in the headline', () => {

@@ -4,6 +4,7 @@ import type { SystemId } from '../../../src/shared/systems';
 import { clusterSizeIn } from '../../../src/tools/advisor/configuration/clusterSize';
 import { timeoutOf } from '../../../src/tools/advisor/candidates';
 import { readConfiguration, type Configuration } from '../../../src/tools/advisor/configuration/readKeys';
+import { caseCount } from '../../seeds';
 import { timeoutsIn } from './timeoutsIn';
 
 const T = 'ETCD_ELECTION_TIMEOUT';
@@ -145,7 +146,7 @@ it.each(Object.entries(FILES))(
         expect(joined, text).toEqual(isOpen ? { least: Math.min(...alone.map(Number)) } : read);
       },
     );
-    await fc.assert(property, { seed: 1, numRuns: Number(process.env['RAFT_LAB_SEEDS'] ?? 40) });
+    await fc.assert(property, { numRuns: caseCount(40) });
   },
 );
 

@@ -132,7 +132,7 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
         expect(wanted.flatMap((one) => brokenBy(id, present, system.nearest(one)))).toEqual([]);
       },
     );
-    await fc.assert(property, { seed: 1, numRuns: 25, endOnFailure: true });
+    await fc.assert(property, { numRuns: 25, endOnFailure: true });
   });
 
   it('hold for every step towards any candidate', async () => {
@@ -144,7 +144,7 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
       const steps = changePlan(system, setting, candidates[pick % candidates.length]!, judge);
       expect(brokenByRollout(id, present, setting, steps)).toEqual([]);
     });
-    await fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
+    await fc.assert(property, { numRuns: 15, endOnFailure: true });
   });
 
   it('hold for the advice and its rollout', async () => {
@@ -169,7 +169,7 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
       [{ present: '', goal: { p99DowntimeMs: 700 } }, undefined],
       [{ present: '', observed: { perDay: 30 } }, undefined],
     ];
-    await fc.assert(property, { seed: 1, numRuns: 5, examples, endOnFailure: true });
+    await fc.assert(property, { numRuns: 5, examples, endOnFailure: true });
   });
 });
 

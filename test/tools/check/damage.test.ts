@@ -101,7 +101,7 @@ describe('checking several trace files, one of them truncated,', () => {
           expect((await check(...texts)).report.violations).toEqual([]);
         },
       ),
-      { numRuns: 300, seed: 1 },
+      { numRuns: 300 },
     );
   });
 });

@@ -76,7 +76,7 @@ it('the JSONL fast path accepts only what the schema accepts, with the same resu
       accepted += 1;
       expect(quick).toEqual({ ...traceLineSchema.parse(written), file: 'file', line: 1 });
     }),
-    { numRuns: 10_000, seed: 1 },
+    { numRuns: 10_000 },
   );
   expect(accepted).toBeGreaterThan(500);
 });

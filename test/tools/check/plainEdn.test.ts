@@ -26,7 +26,7 @@ it('plainEdn returns the same result as edn-data, or none', async () => {
       accepted += 1;
       expect(values).toEqual(parseEDNString(`[${text}]`));
     }),
-    { numRuns: 5000, seed: 1 },
+    { numRuns: 5000 },
   );
   expect(accepted).toBeGreaterThan(500);
 });

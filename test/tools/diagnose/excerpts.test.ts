@@ -3,10 +3,11 @@ import { expect, it } from 'vitest';
 import { seededRandom } from '../../../src/node/random';
 import { LabError } from '../../../src/shared/basics/errors';
 import { headlineOf } from '../../../src/shared/diagnosis/headline';
+import { caseCount, seeds } from '../../seeds';
 import { asFiles, findingsOf, INCIDENTS, linesOf, timesOf, WITH_ONE_CAUSE } from './incidents';
 
-/** `RAFT_LAB_SEEDS=1000` tries more excerpts of each incident. */
-const EXCERPTS = Number(process.env['RAFT_LAB_SEEDS'] ?? 40);
+/** Excerpts per incident. */
+const EXCERPTS = caseCount(40);
 /** Logs that begin as a majority restarts show a startup, and nothing that came before it. */
 const MAJORITY_RESTARTS = ['etcd35-all-crash', 'etcd-quorum-lost-61s', 'etcd35-followers-crash'];
 
@@ -43,7 +44,7 @@ it.each(INCIDENTS.map((one) => [one.name, one]))(
     }));
     const timed = Object.entries(logs).map(timedLines);
     const wrong: string[] = [];
-    for (let seed = 0; seed < EXCERPTS; seed += 1) {
+    for (const seed of seeds(EXCERPTS, 0)) {
       const { files, name: periods } = excerpt(timed, seededRandom(seed, 0));
       const findings = await findingsOf(files).catch((error: unknown) => {
         if (error instanceof LabError && /known format|is empty/.test(error.message)) return null;
@@ -59,7 +60,7 @@ it.each(INCIDENTS.map((one) => [one.name, one]))(
         const said = election.cause === 'unknown' ? election.candidates : [election.cause];
         if (!said.some((one) => truths.includes(one)))
           wrong.push(
-            `${periods}: term ${election.term} is ${said.join(' or ')}, not ${truths[0]}: ${election.explanation}`,
+            `seed ${seed}, ${periods}: term ${election.term} is ${said.join(' or ')}, not ${truths[0]}: ${election.explanation}`,
           );
       }
     }

@@ -1,22 +1,19 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { caseCount, seeds } from '../../seeds';
 import { findingsOf } from './incidents';
 import { pasteFor } from './pasteGenerator';
 import { judge } from './pasteJudge';
 
-/**
- * `RAFT_LAB_SEEDS=5000` tries more pastes, and `RAFT_LAB_FIRST_SEED` other ones. A fault names the seed that `pasteFor`
- * turns into its paste.
- */
-const PASTES = Number(process.env['RAFT_LAB_SEEDS'] ?? 600);
-const FIRST = Number(process.env['RAFT_LAB_FIRST_SEED'] ?? 0);
+/** A fault names the seed that `pasteFor` turns into its paste. */
+const PASTES = caseCount(600);
 
 it(
   'no diagnosis of a generated paste contradicts the recording or depends on the paste’s shape',
   { timeout: 60_000 + 100 * PASTES },
   async () => {
     const results: Awaited<ReturnType<typeof judge>>[] = [];
-    for (let seed = 0; seed < PASTES; seed += 1) results.push(await judge(FIRST + seed));
+    for (const seed of seeds(PASTES, 0)) results.push(await judge(seed));
     expect(results.flatMap(({ faults }) => faults)).toEqual([]);
     // Withholding everything would also contradict nothing.
     expect(results.filter(({ isNamed }) => isNamed).length).toBeGreaterThan(0.09 * PASTES);

@@ -5,10 +5,11 @@ import type { Election, Findings } from '../../../src/shared/diagnosis/findings'
 import { headlineOf } from '../../../src/shared/diagnosis/headline';
 import { lacksMajority } from '../../../src/shared/diagnosis/words';
 import { actionsFor } from '../../../src/tools/diagnose/remedy/actions';
+import { caseCount, seeds } from '../../seeds';
 import { asFiles, findingsOf, linesOf, OUTAGES, timesOf } from './incidents';
 
-/** Excerpts per recording. `RAFT_LAB_SEEDS=1000` tries more. */
-const EXCERPTS = Number(process.env['RAFT_LAB_SEEDS'] ?? 40);
+/** Excerpts per recording. */
+const EXCERPTS = caseCount(40);
 /** Allowance for timestamps in whole seconds. */
 const SLACK_MS = 1100;
 /** Longest time from the kill to a survivor's first timeout. */
@@ -88,7 +89,7 @@ describe.each(OUTAGES)('the outage $name', ({ logs, truth, cause }) => {
     const whole = (await findingsOf(asFiles(logs))).elections.at(-1);
     const faults: string[] = [];
     let judged = 0;
-    for (let seed = 0; seed < EXCERPTS; seed += 1) {
+    for (const seed of seeds(EXCERPTS, 0)) {
       const random = seededRandom(seed, 0);
       const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)]!;
       const start: Window = [downMs - pick([60, 3, -2]) * 1000, downMs + pick([3, 6, 12, 30]) * 1000];
