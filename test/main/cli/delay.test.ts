@@ -61,7 +61,7 @@ describe('a delay on the command line', () => {
     expect(await said('advise --transport udp')).toMatch(/3 pings in a row.*--stall 600/);
     expect(await said('advise --stall 600')).not.toContain('in a row');
     expect(await said('advise --for etcd')).not.toContain('in a row');
-  }, 60_000);
+  });
 
   it('is refused by the advisor with more loss than it models, unless the loss is entered', async () => {
     const path = join(folder, 'outage.txt');

@@ -255,7 +255,7 @@ it('a name in the configuration cannot control the terminal', () => {
 it('a text with too many different servers for its length is refused', () => {
   const hosts = Array.from({ length: 100 }, (_, at) => `etcd --name n${at}`).join('\n');
   expect(() => read('etcd', `${hosts}\n# ${'x'.repeat(900_000)}`)).toThrow('too many hosts');
-}, 60_000);
+});
 
 describe('advice for servers that differ', () => {
   const adviceWith = (flags: string, given?: Given) =>

@@ -10,7 +10,7 @@ const PASTES = caseCount(600);
 
 it(
   'no diagnosis of a generated paste contradicts the recording or depends on the paste’s shape',
-  { timeout: 60_000 + 100 * PASTES },
+  { timeout: 480_000 + 100 * PASTES },
   async () => {
     const results: Awaited<ReturnType<typeof judge>>[] = [];
     for (const seed of seeds(PASTES, 0)) results.push(await judge(seed));

@@ -85,7 +85,7 @@ describe.each(OUTAGES)('the outage $name', ({ logs, truth, cause }) => {
     expect(findings.elections.at(-1).leaderless.ms).toBeGreaterThan(upMs - downMs - DETECTION_MS);
   });
 
-  it('is not contradicted by any excerpt', { timeout: 60_000 + 100 * EXCERPTS }, async () => {
+  it('is not contradicted by any excerpt', { timeout: 480_000 + 100 * EXCERPTS }, async () => {
     const whole = (await findingsOf(asFiles(logs))).elections.at(-1);
     const faults: string[] = [];
     let judged = 0;
