@@ -76,8 +76,8 @@ export class ClusterRun {
     const tracing = this.#traced?.follow(cluster);
     try {
       const { runId, originMs } = log;
-      const { setAlarm } = worker;
-      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
+      const { setAlarm, rest } = worker;
+      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm, rest });
       const runTrial = (trial: number): Promise<void> =>
         log.runTrial(async (cutOff) => {
           const ending = await runner.run(trial, cutOff);

@@ -120,6 +120,10 @@ export class DelayGovernor implements Governor {
     return Math.round(this.#clusters);
   }
 
+  get hasSeenTrials(): boolean {
+    return this.#round.length + this.#busyShares.length > 0;
+  }
+
   observe(
     trial: Pick<TrialRecord, 'addedDelayMs' | 'maxTimerLateMs'>,
     experiment: Experiment,
@@ -141,6 +145,11 @@ export class DelayGovernor implements Governor {
     return this.#round.length < Math.max(FEWEST_TRIALS, this.#clusters)
       ? null
       : this.#decide(cluster.durability === 'fsync');
+  }
+
+  /** Records a cluster that did not stabilise. If none of them does, their number halves. */
+  observeStuck(): void {
+    this.#clusters = Math.max(1, this.#clusters - 1 / 2);
   }
 
   #decide(flushes: boolean): string | null {

@@ -8,6 +8,7 @@ import { makeSubfolder } from '../basics/subfolder';
 import type { SetAlarm } from './alarmClock';
 import { warningBeforeTrials } from './narrowRanges';
 import { placementOf, type PlacementOptions } from './placement';
+import type { Rest } from './stabiliser';
 
 export interface ParallelClustersOptions extends PlacementOptions {
   /** Timer used to schedule disturbances. Defaults to one shared `AlarmClock`, or `setPlainAlarm` in a fast run. */
@@ -20,6 +21,7 @@ export interface ClusterWorker {
   /** The signal that aborts on a stop or when another worker fails. No trial may start after it. */
   readonly signal: AbortSignal;
   readonly setAlarm: SetAlarm;
+  readonly rest: Rest;
   /** Starts a cluster. @param generation sequence number among this worker's clusters, used as the folder name */
   start(experiment: Experiment, seed: number, generation?: number): Promise<Cluster>;
   observe(trial: TrialRecord, experiment: Experiment): void;
@@ -59,6 +61,7 @@ export async function onParallelClusters(
       number,
       signal,
       setAlarm: options.setAlarm ?? placement.setAlarm,
+      rest: placement.rest,
       start: (experiment, seed, generation = 1) =>
         placement.start(experiment, seed, join(folderOf(number), String(generation))),
       observe: (trial, experiment) => {

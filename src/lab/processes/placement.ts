@@ -16,6 +16,7 @@ import { AlarmClock, setPlainAlarm, type SetAlarm } from './alarmClock';
 import { ConcurrencyGovernor, startingClusters, type Governor } from './concurrency';
 import { DelayGovernor } from './delayGovernor';
 import { hostingFor } from './hosting';
+import type { Rest } from './stabiliser';
 
 /** Node report settings for trials: frequent, as a trial ends on a report, and without the UI's timer deadlines. */
 const TRIAL_REPORTING: Reporting = { intervalMs: 4, deadlines: false };
@@ -26,6 +27,11 @@ const HOSTED_TRIALS = 50;
 
 /** The least time between the starts of two hosted clusters, per node, ms. */
 const START_GAP_MS = 5;
+/** The same between two returns from a rest. Each must end its trial before many more are back, ms. */
+const RETURN_GAP_MS = 25;
+
+/** Every hosted cluster reports a suspension, and each with another length. */
+const SUSPENDED = 'The lab was suspended. The trials that this interrupts are retried.';
 
 export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
 
@@ -49,6 +55,7 @@ export interface Placement {
   readonly trialsPerWorker: number;
   readonly setAlarm: SetAlarm;
   start(experiment: Experiment, seed: number, dataFolder: string): Promise<Cluster>;
+  readonly rest: Rest;
   /** Releases any shared host processes. Call it after all clusters have stopped. */
   close(): Promise<void>;
 }
@@ -75,6 +82,7 @@ function inOwnProcesses(options: PlacementOptions): Placement {
       // Skip suspension events: each trial that a suspension interrupts already reports it.
       if (event.suspendedMs === undefined) onEvent?.(event);
     }),
+    rest: () => Promise.resolve(false),
     close: () => Promise.resolve(),
   };
 }
@@ -91,12 +99,28 @@ function inHosts(options: PlacementOptions): Placement {
     setAlarm: setPlainAlarm,
     // Forward only warnings: retries and skipped faults would flood the terminal, and the summary counts them.
     start: staggered(
-      starter(options, { spawner: hosts, reporting: HOSTED_REPORTING }, ({ kind, text }) => {
-        if (kind === 'warning') warn(text);
+      starter(options, { spawner: hosts, reporting: HOSTED_REPORTING }, ({ kind, text, suspendedMs }) => {
+        if (kind === 'warning') warn(suspendedMs === undefined ? text : SUSPENDED);
       }),
       options.signal,
     ),
+    rest: restInTurns(governor, options),
     close: () => hosts.close(),
+  };
+}
+
+/**
+ * Lets clusters that did not stabilise return one by one. Saturated hosts put all their clusters into election storms,
+ * which keep them saturated and end no trial from which the governor could learn.
+ */
+function restInTurns(governor: DelayGovernor, { experiments, signal }: PlacementOptions): Rest {
+  const gapMs = RETURN_GAP_MS * Math.max(...experiments.map(({ cluster }) => cluster.nodes));
+  let turn = Promise.resolve();
+  return async () => {
+    governor.observeStuck();
+    await (turn = turn.then(() => (signal.aborted ? undefined : sleep(gapMs))));
+    // Until a trial has ended, the settings are the likelier cause.
+    return governor.hasSeenTrials;
   };
 }
 

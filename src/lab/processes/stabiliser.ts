@@ -16,17 +16,28 @@ const PATIENCE_TIMEOUTS = 4;
 const PATIENCE_MS = 1_000;
 /** Attempts to force an election before restarting all nodes, and again before giving up on the cluster. */
 const ROUNDS = 5;
+/** Restarts of all nodes if other clusters may be to blame. The first to rest can return before those are down. */
+const MOST_RESTARTS = 3;
+
+/**
+ * Holds a cluster back while its nodes are down for a restart.
+ *
+ * @returns whether other clusters may be to blame, so that a further restart can help
+ */
+export type Rest = () => Promise<boolean>;
 
 export class Stabiliser {
   readonly #cluster: Cluster;
   readonly #nodes: readonly NodeId[];
   readonly #leader: NodeId | null;
+  readonly #rest: Rest | undefined;
 
   /** @param leader the node that must lead, or null to accept any elected leader */
-  constructor(cluster: Cluster, nodes: readonly NodeId[], leader: NodeId | null = null) {
+  constructor(cluster: Cluster, nodes: readonly NodeId[], leader: NodeId | null = null, rest?: Rest) {
     this.#cluster = cluster;
     this.#nodes = nodes;
     this.#leader = leader;
+    this.#rest = rest;
   }
 
   /**
@@ -38,7 +49,7 @@ export class Stabiliser {
    */
   async stabilise(signal: AbortSignal): Promise<Leadership> {
     await this.restore(signal);
-    const leadership = (await this.#wait(signal)) ?? (await this.#restartAll(signal));
+    const leadership = (await this.#wait(signal)) ?? (await this.#restartAll(signal, MOST_RESTARTS));
     if (leadership !== null) return leadership;
     throw new LabError(
       'node-failed',
@@ -152,7 +163,7 @@ export class Stabiliser {
     return this.#cluster.members.require(id).status.lastLogIndex;
   }
 
-  async #restartAll(signal: AbortSignal): Promise<Leadership | null> {
+  async #restartAll(signal: AbortSignal, mostTimes: number): Promise<Leadership | null> {
     this.#cluster.events.report({
       kind: 'warning',
       node: null,
@@ -164,7 +175,8 @@ export class Stabiliser {
         if (this.#cluster.members.require(id).process !== 'crashed') await crash(this.#cluster, id);
       }),
     );
+    const mayRepeat = (await this.#rest?.()) === true && mostTimes > 1;
     await this.restore(signal);
-    return await this.#wait(signal);
+    return (await this.#wait(signal)) ?? (mayRepeat ? await this.#restartAll(signal, mostTimes - 1) : null);
   }
 }

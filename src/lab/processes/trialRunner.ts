@@ -17,7 +17,7 @@ import { leaderRemoval } from './kinds/leaderRemoval';
 import { observation } from './kinds/observation';
 import { rejoinAfterPartition } from './kinds/rejoinAfterPartition';
 import { ReplacementProcesses } from './replacementProcesses';
-import { Stabiliser } from './stabiliser';
+import { Stabiliser, type Rest } from './stabiliser';
 import { SpoiledTrial, TrialAttempt } from './trialAttempt';
 
 const KINDS: Readonly<Record<ExperimentKind, (attempt: TrialAttempt) => Promise<FinishedTrial>>> = {
@@ -49,6 +49,7 @@ export interface TrialRunnerOptions {
   /** The run's start, monotonic ms. */
   readonly originMs: number;
   readonly setAlarm: SetAlarm;
+  readonly rest?: Rest;
 }
 
 /** Runs an experiment's trials on one cluster, one after another. `restore` undoes their faults afterwards. */
@@ -75,7 +76,7 @@ export class TrialRunner {
     requireEnoughNodes(experiment.kind, cluster.membership.voters.length, participants.length);
     requireBearableLoad(experiment);
     this.#setup = experimentSetup(experiment, cluster.clock.clusterMs(cluster.hosting?.absorbedMs ?? 0));
-    this.#stabiliser = new Stabiliser(cluster, participants, experiment.conditions.leader);
+    this.#stabiliser = new Stabiliser(cluster, participants, experiment.conditions.leader, options.rest);
     this.#replacements = new ReplacementProcesses(cluster);
   }
 

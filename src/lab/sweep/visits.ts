@@ -110,7 +110,7 @@ class Share {
 
   async #make({ cell, experiment, runId, from, to }: Visit): Promise<void> {
     const plan = this.#plan;
-    const { signal, setAlarm } = this.#member;
+    const { signal, setAlarm, rest } = this.#member;
     signal.throwIfAborted();
     const cluster = await this.#clusterFor(experiment);
     const safety = new SafetyOfRun();
@@ -118,7 +118,7 @@ class Share {
     const tracing = (await plan.trace?.(cluster, cell)) ?? null;
     try {
       const { originMs } = plan;
-      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
+      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm, rest });
       const run: RunTrial = async (trial, cutOff) => {
         const ending = await runner.run(trial, cutOff);
         if (ending.records === null) return ending;

@@ -27,6 +27,14 @@ describe('the number of hosted clusters', () => {
     }
   });
 
+  it('halves if no cluster stabilises, although no trial ends then', () => {
+    const governor = new DelayGovernor([EXPERIMENT], 15, () => 0.1);
+    run(governor, 100);
+    const { clusters } = governor;
+    for (let cluster = 0; cluster < clusters; cluster++) governor.observeStuck();
+    expect(Math.abs(governor.clusters - clusters / 2)).toBeLessThanOrEqual(1);
+  });
+
   it('stops growing before the lab is saturated, and falls when it is', () => {
     let capacity = 100;
     const governor = new DelayGovernor([EXPERIMENT], 15, () => Math.min(1, governor.clusters / capacity));
