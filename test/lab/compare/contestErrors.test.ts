@@ -13,7 +13,6 @@ import { electionRules } from '../../../src/lab/predict/electionRules';
 import { caseCount } from '../../seeds';
 import { trialWith } from '../trial/trials';
 
-/** `RAFT_LAB_SEEDS=1000` gives the figures of docs/measurements.md. */
 const CONTESTS = caseCount(100);
 /** Trials per range at the usual time limit and at the end of the continuation, on a machine that just gets 500. */
 const TRIALS = { usual: 500, continued: 2000 };
