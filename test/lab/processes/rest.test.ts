@@ -23,7 +23,9 @@ describe('a cluster that does not stabilise', () => {
     const { cluster, nodes } = live;
     const runningInRests: number[] = [];
     const elect = nodes.elect.bind(nodes);
-    nodes.elect = (id) => runningInRests.length >= neededRests && elect(id);
+    nodes.elect = (id) => {
+      if (runningInRests.length >= neededRests) elect(id);
+    };
     await passing(crash(cluster, cluster.members.leader!));
     const stabiliser = new Stabiliser(cluster, cluster.servers, null, () => {
       runningInRests.push(cluster.servers.filter((id) => cluster.members.runs(id)).length);
@@ -56,7 +58,8 @@ it('hosted clusters return from a rest one by one, and blame each other only onc
     dataFolder: 'unused',
     maxClusters: 100,
   };
-  const { governor, rest, close } = placementOf({ ...options, experiments: [experiment] });
+  const placement = placementOf({ ...options, experiments: [experiment] });
+  const { governor, rest } = placement;
   const before = governor.clusters;
   const startedMs = performance.now();
   expect(await Promise.all([rest(), rest()])).toEqual([false, false]);
@@ -65,5 +68,5 @@ it('hosted clusters return from a rest one by one, and blame each other only onc
   expect(governor.clusters).toBe(before - 1);
   governor.observe(trialWith({}), experiment);
   expect(await rest()).toBe(true);
-  await close();
+  await placement.close();
 });
