@@ -25,10 +25,12 @@ it('an implementation of one’s own gets its disk and a goal on Live, which the
   await window.field('Measuring').waitFor();
   await window.field('Measuring').waitFor({ state: 'detached', timeout: COMPARE_PATIENCE_MS });
   const rows = await window.export('Export');
-  expect(rows.find((row) => row['election_timeout_min_ms'] === '600')).toMatchObject({
+  const own = rows.find((row) => row['election_timeout_min_ms'] === '600')!;
+  // A busy machine puts trials in doubt, and those are not judged.
+  expect(own).toMatchObject({
     goal_downtime_p99_ms: '700',
-    all_goals_met: 'false',
-    best_measured: 'false',
+    all_goals_met: own['doubt'] ? '' : 'false',
+    best_measured: rows.some((row) => row['doubt']) ? expect.not.stringContaining('true') : 'false',
     persist: expect.stringContaining('lognormal:3:'),
   });
 });

@@ -45,7 +45,7 @@ it('Ctrl+F finds a word on the open page first, and Enter brings each match into
 });
 
 it.each([
-  ['a phrase across markup, with brackets', 'crash leader (k)', /^Crash leader \(K\)$/],
+  ['a phrase across markup, with brackets', 'click measure (m)', /^click Measure \(M\)$/i],
   ['separate words on another page', 'starttimers heartbeat', /^(startTimers|heartbeat)$/i],
 ])('a second search replaces the query and shows %s', async (_what, query, match) => {
   await find(query);

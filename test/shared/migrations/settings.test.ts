@@ -86,14 +86,18 @@ it.each([
   expect(inputsAfter(change)).toMatchObject({ environment, evidence: { sources } });
 });
 
-it('every released settings file keeps its system, and the size and the loaded files of its form', () => {
+it('every released settings file keeps its system, and its environment or the size and the loaded files of its form', () => {
   const paths = globSync('test/fixtures/released/*/runs/settings.json');
   expect(paths.length).toBeGreaterThan(10);
   for (const path of paths) {
     const stored = JSON.parse(readFileSync(path, 'utf8'));
-    const { system, form } = stored.advisor;
+    const { system, form, environment } = stored.advisor;
     const { advisor, presets } = migrated(stored);
     expect(advisor.system, path).toBe(system === 'own' ? null : system);
+    if (environment !== undefined) {
+      expect(advisor.environment, path).toEqual(environment);
+      continue;
+    }
     expect(inputsOf(advisor.environment).environment.nodes, path).toBe(form.nodes);
     expect(advisor.environment.files, path).toMatchObject([
       ...Object.values(form.files ?? {}),
