@@ -54,7 +54,9 @@ const addedStuckFailures = (before, after) =>
 const known = new Map();
 const offered = (flags) => cached(known, flags, offersFor);
 const usualOffers = () =>
-  USUAL.map(offered).flatMap(({ before, offers }) => offers.map((offer) => ({ ...offer, before })));
+  USUAL.map(improvableCluster)
+    .map(offered)
+    .flatMap(({ before, offers }) => offers.map((offer) => ({ ...offer, before })));
 
 it.each(CLUSTERS)('no offer adds a failure in which the cluster is stuck: %s', (flags) => {
   const { before, offers } = offered(flags);

@@ -37,11 +37,13 @@ describe.each(releasedSets())('results stored in $name', (set) => {
     expect(JSON.parse(out)).toMatchObject({ summary: { trials: summary.trials } });
   });
 
-  it.each([`runs/${runId}`, `sweeps/${sweepId}`])('the report of %s has a chart', async (path) => {
+  it.each([`runs/${runId}`, `sweeps/${sweepId}`])('the report of %s has its figure', async (path) => {
     const report = join(folder, 'report.html');
     await cp(join(set.folder, path), join(folder, path), { recursive: true });
     const { code, err } = await raftLab('report', join(folder, path), '--out', report);
     expect(code, err).toBe(0);
-    expect(await readFile(report, 'utf8')).toContain('<svg');
+    // A sweep over failures has a table of outcomes in place of a chart.
+    const figure = path.endsWith('-failures') ? /<table.*leader-deaf.*stuck/s : /<svg/;
+    expect(await readFile(report, 'utf8')).toMatch(figure);
   });
 });
