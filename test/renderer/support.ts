@@ -1,10 +1,11 @@
-import { createPinia, disposePinia, type Pinia } from 'pinia';
+import { createPinia, disposePinia } from 'pinia';
 import { createApp, nextTick } from 'vue';
 import { afterEach, beforeEach, vi } from 'vitest';
 import App from '../../src/renderer/App.vue';
 import { useLabStore } from '../../src/renderer/state/cluster/labStore';
 import { typingFields } from '../../src/renderer/state/view/typedText';
 import { useViewStore, type Screen } from '../../src/renderer/state/view/viewStore';
+import { labThrough } from '../../src/shared/contract/calls';
 import { FakeLab, type FakeOptions } from './fakeLab';
 
 /**
@@ -91,7 +92,15 @@ const SELDOM_MS = 99;
 const MOST_FRAMES = 4;
 
 /** Test Utils' `mount` would inspect every virtual node for stubs, and these tests use none. */
-function mountApp(pinia: Pinia): OpenWindow['window'] {
+function mountApp(lab: FakeLab): OpenWindow['window'] {
+  const pinia = createPinia();
+  let isClosed = false;
+  // A closed window gets no reply. Its stores would act on it, and so make their Pinia the active one in a later test.
+  const unlessClosed = () => (isClosed ? new Promise(() => undefined) : undefined);
+  useLabStore(pinia).connect((listener) => {
+    const api = lab.connect(listener);
+    return labThrough((name, given) => api[name](...given).finally(unlessClosed));
+  });
   const root = document.body.appendChild(document.createElement('div'));
   const app = createApp(App).use(pinia);
   app.mount(root);
@@ -99,6 +108,7 @@ function mountApp(pinia: Pinia): OpenWindow['window'] {
     unmount() {
       if (root.isConnected) app.unmount();
       root.remove();
+      isClosed = true;
       disposePinia(pinia);
     },
   };
@@ -112,9 +122,7 @@ export async function openWindow({
 }: WindowOptions = {}): Promise<OpenWindow> {
   if (screen !== undefined) history.replaceState(null, '', `#/${screen}`);
   const lab = earlier ?? new FakeLab(options);
-  const pinia = createPinia();
-  useLabStore(pinia).connect(lab.connect);
-  const window = mountApp(pinia);
+  const window = mountApp(lab);
   const pass = async (ms: number) => {
     const stepMs = ms >= LONG_MS ? SELDOM_MS : FRAME_MS;
     const steps = Math.ceil(ms / stepMs);

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { AdviceRequest } from '../../../shared/predict/adviceRequest';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../../shared/predict/tradeOff';
@@ -93,6 +93,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     if (timer !== null) clearTimeout(timer);
     timer = null;
   }
+  onScopeDispose(cancelTimer);
 
   async function stop(): Promise<void> {
     cancelTimer();

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { WatchProgress, WatchRequest } from '../../../shared/contract/watching';
+import { usePause } from '../../basics/usePause';
 import { useLabStore } from '../cluster/labStore';
 import type { CsvTable } from '../../../shared/basics/csv';
 
@@ -10,6 +11,7 @@ const POLL_MS = 500;
 /** Store for watching a running etcd cluster. The form is not persisted, and the password is not kept in it. */
 export const useWatchStore = defineStore('watch', () => {
   const lab = useLabStore();
+  const pause = usePause(POLL_MS);
   const form = reactive({
     endpoints: '',
     cluster: false,
@@ -34,7 +36,7 @@ export const useWatchStore = defineStore('watch', () => {
       await lab.lab().startWatch(requestWith(password));
       if (mine !== latest) return;
       state.value = 'watching';
-      while (await poll(mine)) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      while (await poll(mine)) await pause();
     } catch (error) {
       fail(mine, error);
     }

@@ -6,6 +6,7 @@ import {
   type Figure16Measurement,
   type ReproducedLine,
 } from '../../../shared/reference/reference';
+import { usePause } from '../../basics/usePause';
 import { useLabStore } from '../cluster/labStore';
 import { useToastStore } from '../view/toastStore';
 
@@ -16,6 +17,7 @@ const RANDOMISED = FIGURE_16_RANDOMISED.map((line) => FIGURE_16_LINES.indexOf(li
 export const useMeasuredStore = defineStore('figure16Measured', () => {
   const lab = useLabStore();
   const toasts = useToastStore();
+  const pause = usePause(POLL_MS);
   const measurement = shallowRef<Figure16Measurement | null>(null);
   const starting = shallowRef(false);
   const stopping = shallowRef(false);
@@ -65,7 +67,7 @@ export const useMeasuredStore = defineStore('figure16Measured', () => {
     const answered = await read();
     heard?.();
     if (!answered || measurement.value?.state !== 'running') return;
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await pause();
     await ask();
   }
 
