@@ -67,6 +67,21 @@ it('an export proposes an unused name, and replaces a file only after a question
   expect(folder.calls('save').at(-1)).toBe(join(folder.path, `${FILE_NAME}-compact.csv`));
 });
 
+it('changes that wait for a new cluster still wait after a quit', async () => {
+  const window = await DesktopWindow.forTest(folder);
+  await window.leader();
+  await window.button(/^More settings/).click();
+  await window.page.getByRole('group', { name: 'Durability' }).getByText('memory').click();
+  await window.page.keyboard.press('Escape');
+  await window.page.getByRole('textbox', { name: 'Nodes', exact: true }).fill('4');
+  await window.close();
+
+  const again = await DesktopWindow.forTest(folder);
+  await again.button('Start 4 new nodes with no disk').click();
+  const stored = async () => JSON.parse(await readFile(join(folder.runs, 'settings.json'), 'utf8')).cluster;
+  await expect.poll(stored).toMatchObject({ nodes: 4, durability: 'memory' });
+});
+
 describe('typed text', () => {
   it('in a note is saved by Reload, by Back and by closing the window', async () => {
     const window = await onReleasedRun();

@@ -122,8 +122,6 @@ export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;
  */
 export const rememberedSchema = windowPreferencesSchema.extend({
   lessonsBefore: lessonsSchema.optional(),
-  /** Settings that the live cluster cannot take yet, for the next start of the lab. */
-  cluster: z.optional(wantedClusterSchema),
 });
 export type Remembered = z.infer<typeof rememberedSchema>;
 

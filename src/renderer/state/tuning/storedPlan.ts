@@ -3,11 +3,14 @@ import { liveSettingsSchema } from '../../../shared/cluster/settings';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 
 /**
- * This file keeps the changes that wait for the user to start a new cluster, so that they survive a reload. They are
- * unconfirmed, so they belong to one window and are not among the preferences, which every window would take up.
+ * This file keeps the changes that wait for the user to start a new cluster, so that they survive a reload or a quit.
+ * They are unconfirmed, so they belong to one window and are not among the preferences, which every window would take up.
  */
 
 const KEY = 'raft-lab-plan';
+
+/** The desktop app has one window, whereas all tabs of a browser share `localStorage`. */
+const storage = (): Storage => (window.raftLab === undefined ? sessionStorage : localStorage);
 
 /** The settings may contradict each other until `startable` fits them to the node count. */
 const settingsSchema = z.object(liveSettingsSchema.shape);
@@ -20,7 +23,7 @@ type Plan = z.infer<typeof planSchema>;
 /** Returns null if no plan is stored, or if the browser denies storage. */
 export function storedPlan(): Plan | null {
   try {
-    return planSchema.parse(JSON.parse(sessionStorage.getItem(KEY) ?? ''));
+    return planSchema.parse(JSON.parse(storage().getItem(KEY) ?? ''));
   } catch {
     return null;
   }
@@ -28,8 +31,8 @@ export function storedPlan(): Plan | null {
 
 export function storePlan(plan: Plan | null): void {
   try {
-    if (plan === null) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, JSON.stringify(plan));
+    if (plan === null) storage().removeItem(KEY);
+    else storage().setItem(KEY, JSON.stringify(plan));
   } catch {
     // Storage may be denied; the plan then lasts only as long as the page.
   }
