@@ -1,5 +1,6 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Cluster } from '../../src/lab/cluster/cluster';
@@ -242,6 +243,25 @@ it.each([30_000, 2500])(
     expect(Math.max(...trials.map(({ downtimeMs }) => downtimeMs!))).toBeLessThan(2500);
   },
 );
+
+it('a host that falls behind for less than a stall decides no trial', needs('POSIX'), async () => {
+  const { summary, trials } = await runFast(
+    'trials: 120\ncluster: { latency: 15 }',
+    midway(async (pid) => {
+      for (let stops = 0; stops < 4 && isAlive(pid); stops += 1) {
+        process.kill(pid, 'SIGSTOP');
+        await sleep(250);
+        process.kill(pid, 'SIGCONT');
+        await sleep(150);
+      }
+    }),
+  );
+  expect(summary.startedOver).toBeGreaterThan(0);
+  // A trial is kept after its third retry, which a busy machine can cause.
+  expect(trials.filter(({ maxTimerLateMs, startedOver }) => maxTimerLateMs > 100 && startedOver < 3)).toEqual(
+    [],
+  );
+});
 
 it(
   'a host that stays stopped is replaced, and every cluster keeps all its nodes',

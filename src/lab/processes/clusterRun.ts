@@ -3,6 +3,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
+import type { TrialRecord } from '../../shared/results/trialRecord';
 import { RunLog, type Recorder } from '../runs/runLog';
 import type { TraceRecorder } from '../runs/traces';
 import { clusterSeed } from './crashSchedule';
@@ -77,7 +78,18 @@ export class ClusterRun {
     try {
       const { runId, originMs } = log;
       const { setAlarm, rest } = worker;
-      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm, rest });
+      const observe = (record: TrialRecord): void => {
+        worker.observe(record, experiment);
+      };
+      const runner = new TrialRunner({
+        cluster,
+        experiment,
+        runId,
+        originMs,
+        setAlarm,
+        rest,
+        onStalled: observe,
+      });
       const runTrial = (trial: number): Promise<void> =>
         log.runTrial(async (cutOff) => {
           const ending = await runner.run(trial, cutOff);
@@ -85,7 +97,7 @@ export class ClusterRun {
           const record = ending.records.trial;
           clusterDelays.trialEnded(record.clean && record.startedOver === 0);
           tracing?.add(record);
-          worker.observe(record, experiment);
+          observe(record);
           return ending;
         });
       if (warmsUp(experiment, number) && this.wantsTrials) await runner.run(MAX_TRIALS + number, log.cutOff);

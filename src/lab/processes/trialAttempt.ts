@@ -16,6 +16,7 @@ import type { SetAlarm } from './alarmClock';
 import { disturbanceOffsetMs, harmfulLateMs, type Schedule } from './crashSchedule';
 import { FaultScheduler } from './faultScheduler';
 import type { ReplacementProcesses } from './replacementProcesses';
+import { isStalled, SpoiledTrial, STALL_RETRIES, StalledTrial } from './spoiledTrial';
 import { runAt, untilFound } from './waiting';
 import { hasClients } from '../../shared/cluster/load';
 import { shortestRange } from '../../shared/cluster/nodeTimeouts';
@@ -26,13 +27,6 @@ const NOTICE_MS = 2;
 
 /** Time to wait for a node's report at the trial's time cap before treating the node as stalled, cluster ms. */
 const REPORT_PATIENCE_MS = 1000;
-/** Maximum retries of a trial after a host process stalls. After that, the trial is kept as contaminated. */
-const STALL_RETRIES = 3;
-/** The least lateness of a timer that counts as a stall, real ms. The governor must see smaller ones to react to them. */
-const LEAST_STALL_MS = 10;
-
-/** Thrown to discard a trial attempt and retry it. The message is a clause, such as "the leader died". */
-export class SpoiledTrial extends Error {}
 
 export interface TrialAttemptOptions {
   readonly cluster: Cluster;
@@ -290,40 +284,31 @@ export class TrialAttempt {
 
   /** Builds the records of a trial that recovered or reached its time cap. @throws SpoiledTrial to ask for a retry */
   finish(columns: KindColumns = {}): FinishedTrial {
-    if (
-      this.cluster.hosting &&
-      this.#hasStalled() &&
-      (this.#options.context.startedOver ?? 0) < STALL_RETRIES
-    )
-      throw new SpoiledTrial('a host stalled');
-    return finishTrial(this.context, this.observer, this.cluster.clock.nowMs(), {
+    const records = finishTrial(this.context, this.observer, this.cluster.clock.nowMs(), {
       clientDowntimeMs: this.#clientDowntimeMs(),
       ...columns,
     });
+    if (this.#hasStalled(records) && records.trial.startedOver < STALL_RETRIES)
+      throw new StalledTrial(records.trial);
+    return records;
   }
 
-  /**
-   * A stall of the hosts hits a trial in every cluster. A long one would dominate the run's p99. A shorter one splits the
-   * vote wherever it releases the first timers together. Only that case is retried: retrying every trial that a stall
-   * touches would drop the long elections more often, and so lower the rate.
-   */
-  #hasStalled(): boolean {
-    if (this.#hasSilentNode || this.cluster.stalledUntilMs > this.#beganMs) return true;
-    const limitMs = Math.max(
-      this.cluster.clock.clusterMs(LEAST_STALL_MS),
-      this.#options.context.setup.slowWriteMs,
-    );
-    // A scheduled pause makes a timer late on purpose.
-    return this.experiment.conditions.timeline.length === 0 && this.observer.firstTimeoutLateMs > limitMs;
+  #hasStalled({ trial }: FinishedTrial): boolean {
+    const { hosting, stalledUntilMs, clock } = this.cluster;
+    if (hosting === undefined) return false;
+    if (this.#hasSilentNode || stalledUntilMs > this.#beganMs) return true;
+    const lateness = { firstTimeoutMs: this.observer.firstTimeoutLateMs, mostMs: trial.maxTimerLateMs };
+    return isStalled(lateness, this.#options.context.setup, clock);
   }
 
-  /** Builds the records of an election that is cut off, as if it were capped now. Null unless a term has failed. */
+  /** Builds the records of an election that is cut off, as if it were capped now. Null unless a term has failed by itself. */
   censored(): FinishedTrial | null {
     const { disturbance, recovery } = this.observer;
     if (disturbance === null || recovery !== null || !KIND_TRAITS[this.experiment.kind].elects) return null;
     if (this.#electionBegan(disturbance.happenedMs)) return null;
     const records = finishTrial(this.context, this.observer, this.cluster.clock.nowMs());
-    return records.terms.some(({ outcome }) => outcome !== 'won') ? records : null;
+    const hasFailed = records.terms.some(({ outcome }) => outcome !== 'won');
+    return hasFailed && !this.#hasStalled(records) ? records : null;
   }
 
   #clientDowntimeMs(): number | null {

@@ -2,6 +2,7 @@ import { LabError } from '../../shared/basics/errors';
 import { nodeLetter } from '../../shared/basics/ids';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
+import type { TrialRecord } from '../../shared/results/trialRecord';
 import { suspensionInWords } from '../basics/suspension';
 import type { Cluster } from '../cluster/cluster';
 import { requireBearableLoad, requireEnoughNodes } from '../trial/requireQuorum';
@@ -17,8 +18,9 @@ import { leaderRemoval } from './kinds/leaderRemoval';
 import { observation } from './kinds/observation';
 import { rejoinAfterPartition } from './kinds/rejoinAfterPartition';
 import { ReplacementProcesses } from './replacementProcesses';
+import { SpoiledTrial, StalledTrial } from './spoiledTrial';
 import { Stabiliser, type Rest } from './stabiliser';
-import { SpoiledTrial, TrialAttempt } from './trialAttempt';
+import { TrialAttempt } from './trialAttempt';
 
 const KINDS: Readonly<Record<ExperimentKind, (attempt: TrialAttempt) => Promise<FinishedTrial>>> = {
   'leader-crash': leaderCrash,
@@ -50,6 +52,8 @@ export interface TrialRunnerOptions {
   readonly originMs: number;
   readonly setAlarm: SetAlarm;
   readonly rest?: Rest;
+  /** Called with each attempt that is discarded for a stall, which may mean that too many clusters run. */
+  readonly onStalled?: (attempt: TrialRecord) => void;
 }
 
 /** Runs an experiment's trials on one cluster, one after another. `restore` undoes their faults afterwards. */
@@ -97,6 +101,7 @@ export class TrialRunner {
         if (signal.aborted) return { isCutOff: true, records: null };
         if (!(error instanceof SpoiledTrial)) throw error;
         if (!(error instanceof SuspendedTrial)) spoiled += 1;
+        if (error instanceof StalledTrial) this.#options.onStalled?.(error.record);
         reason = error.message;
         cluster.events.report({
           kind: 'measure',

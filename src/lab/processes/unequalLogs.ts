@@ -6,7 +6,8 @@ import { NO_DELAY } from '../../shared/delays/distribution';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { LEAD_MS } from '../cluster/network';
 import { inSeries } from '../../shared/basics/format';
-import { SpoiledTrial, type TrialAttempt } from './trialAttempt';
+import { SpoiledTrial } from './spoiledTrial';
+import type { TrialAttempt } from './trialAttempt';
 
 /** Time allowed for nodes to report that they have received their extra log entries, ms. */
 const PATIENCE_MS = 1000;

@@ -3,6 +3,7 @@ import { TUNABLE, type Retune } from '../../shared/cluster/settings';
 import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
+import type { TrialRecord } from '../../shared/results/trialRecord';
 import { violationInWords } from '../../shared/safety/safetyReport';
 import { derivedSeed } from '../basics/seeds';
 import type { Cluster } from '../cluster/cluster';
@@ -118,12 +119,23 @@ class Share {
     const tracing = (await plan.trace?.(cluster, cell)) ?? null;
     try {
       const { originMs } = plan;
-      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm, rest });
+      const observe = (record: TrialRecord): void => {
+        this.#member.observe(record, experiment);
+      };
+      const runner = new TrialRunner({
+        cluster,
+        experiment,
+        runId,
+        originMs,
+        setAlarm,
+        rest,
+        onStalled: observe,
+      });
       const run: RunTrial = async (trial, cutOff) => {
         const ending = await runner.run(trial, cutOff);
         if (ending.records === null) return ending;
         tracing?.add(ending.records.trial);
-        this.#member.observe(ending.records.trial, experiment);
+        observe(ending.records.trial);
         const stalls = cluster.takeStalls();
         // Ignore the stalls of nodes that share a process, because the other nodes in that process cause them.
         if (stalls !== undefined && cluster.hosting === undefined) plan.stalls?.add(stalls);

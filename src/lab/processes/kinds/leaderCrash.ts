@@ -1,6 +1,7 @@
 import { crash, dropLeader, pause } from '../../faults/processActions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
-import { SpoiledTrial, type TrialAttempt } from '../trialAttempt';
+import { SpoiledTrial } from '../spoiledTrial';
+import type { TrialAttempt } from '../trialAttempt';
 import { unlessAborted } from '../waiting';
 import { makeLogsUnequal } from '../unequalLogs';
 import { disturbanceOffsetMs } from '../crashSchedule';
