@@ -3,7 +3,7 @@ import type { Cluster } from '../cluster/cluster';
 import type { Leadership } from '../trial/leadershipTracker';
 
 /**
- * Decides when a trial can begin (docs/measuring.md, "stable"): all nodes follow one leader, waiting commands have been
+ * Decides when a trial can begin: all nodes follow one leader, waiting commands have been
  * answered, and all logs have caught up with the leader's, so that the next election depends on time and not on logs.
  */
 export class StabilityCheck {
