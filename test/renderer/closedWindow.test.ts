@@ -7,9 +7,10 @@ import { oneWindow, settle } from './support';
 
 const { start } = oneWindow();
 
-function watch() {
+async function watch() {
   useWatchStore().form.endpoints = '127.0.0.1:1';
   void useWatchStore().start('');
+  await settle();
 }
 
 async function measureFigure16() {

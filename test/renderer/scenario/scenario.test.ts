@@ -1,6 +1,6 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { oneWindow, type OpenWindow } from '../support';
+import { oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, lastCall } = oneWindow();
 let open: OpenWindow;
@@ -111,6 +111,7 @@ describe('a lesson', () => {
     await press('b');
     await press('b');
     finish();
+    await settle();
     await open.pass(100);
     expect(currentStep()).toBe('1');
   });
