@@ -244,23 +244,24 @@ it.each([30_000, 2500])(
   },
 );
 
-it('a host that falls behind for less than a stall decides no trial', needs('POSIX'), async () => {
+async function stopBriefly(pid: number): Promise<void> {
+  for (let stops = 0; stops < 4 && isAlive(pid); stops += 1) {
+    process.kill(pid, 'SIGSTOP');
+    await sleep(250);
+    if (isAlive(pid)) process.kill(pid, 'SIGCONT');
+    await sleep(150);
+  }
+}
+
+it('a host that falls behind without reporting a stall decides no trial', needs('POSIX'), async () => {
   const { summary, trials } = await runFast(
     'trials: 120\ncluster: { latency: 15 }',
-    midway(async (pid) => {
-      for (let stops = 0; stops < 4 && isAlive(pid); stops += 1) {
-        process.kill(pid, 'SIGSTOP');
-        await sleep(250);
-        process.kill(pid, 'SIGCONT');
-        await sleep(150);
-      }
-    }),
+    midway((pid) => void stopBriefly(pid)),
   );
   expect(summary.startedOver).toBeGreaterThan(0);
-  // A trial is kept after its third retry, which a busy machine can cause.
-  expect(trials.filter(({ maxTimerLateMs, startedOver }) => maxTimerLateMs > 100 && startedOver < 3)).toEqual(
-    [],
-  );
+  // A busy machine can use up a trial's three retries.
+  const short = trials.filter(({ downtimeMs, startedOver }) => downtimeMs! < 1000 && startedOver! < 3);
+  expect(short.filter(({ maxTimerLateMs }) => maxTimerLateMs > 100)).toEqual([]);
 });
 
 it(

@@ -3,8 +3,8 @@ import type { Cluster } from '../cluster/cluster';
 import type { Leadership } from '../trial/leadershipTracker';
 
 /**
- * Decides when a trial can begin: all nodes follow one leader, waiting commands have been
- * answered, and all logs have caught up with the leader's, so that the next election depends on time and not on logs.
+ * Decides when a trial can begin: all nodes follow one leader, waiting commands have been answered, and all logs have
+ * caught up with the leader's, so that the next election depends on time and not on logs.
  */
 export class StabilityCheck {
   readonly #cluster: Cluster;

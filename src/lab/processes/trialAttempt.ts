@@ -288,7 +288,7 @@ export class TrialAttempt {
       clientDowntimeMs: this.#clientDowntimeMs(),
       ...columns,
     });
-    if (this.#hasStalled(records) && records.trial.startedOver < STALL_RETRIES)
+    if (this.#hasStalled(records) && (this.#options.context.startedOver ?? 0) < STALL_RETRIES)
       throw new StalledTrial(records.trial);
     return records;
   }
@@ -297,11 +297,13 @@ export class TrialAttempt {
     const { hosting, stalledUntilMs, clock } = this.cluster;
     if (hosting === undefined) return false;
     if (this.#hasSilentNode || stalledUntilMs > this.#beganMs) return true;
-    const lateness = { firstTimeoutMs: this.observer.firstTimeoutLateMs, mostMs: trial.maxTimerLateMs };
-    return isStalled(lateness, this.#options.context.setup, clock);
+    return isStalled(trial, this.observer.firstTimeoutLateMs, this.#options.context.setup, clock);
   }
 
-  /** Builds the records of an election that is cut off, as if it were capped now. Null unless a term has failed by itself. */
+  /**
+   * Builds the records of an election that is cut off, as if it were capped now. Null if no term has failed, or if a
+   * stall may be the cause.
+   */
   censored(): FinishedTrial | null {
     const { disturbance, recovery } = this.observer;
     if (disturbance === null || recovery !== null || !KIND_TRAITS[this.experiment.kind].elects) return null;
