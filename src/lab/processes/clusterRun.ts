@@ -88,7 +88,7 @@ export class ClusterRun {
         originMs,
         setAlarm,
         rest,
-        onStalled: observe,
+        onOverload: observe,
       });
       const runTrial = (trial: number): Promise<void> =>
         log.runTrial(async (cutOff) => {

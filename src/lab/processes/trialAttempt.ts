@@ -16,7 +16,13 @@ import type { SetAlarm } from './alarmClock';
 import { disturbanceOffsetMs, harmfulLateMs, type Schedule } from './crashSchedule';
 import { FaultScheduler } from './faultScheduler';
 import type { ReplacementProcesses } from './replacementProcesses';
-import { isStalled, SpoiledTrial, STALL_RETRIES, StalledTrial } from './spoiledTrial';
+import {
+  hasFallenBehind,
+  isFirstTimeoutStalled,
+  OverloadedTrial,
+  SpoiledTrial,
+  STALL_RETRIES,
+} from './spoiledTrial';
 import { runAt, untilFound } from './waiting';
 import { hasClients } from '../../shared/cluster/load';
 import { shortestRange } from '../../shared/cluster/nodeTimeouts';
@@ -288,16 +294,23 @@ export class TrialAttempt {
       clientDowntimeMs: this.#clientDowntimeMs(),
       ...columns,
     });
-    if (this.#hasStalled(records) && (this.#options.context.startedOver ?? 0) < STALL_RETRIES)
-      throw new StalledTrial(records.trial);
+    const stall = this.#stallIn(records);
+    if (stall !== null && (this.#options.context.startedOver ?? 0) < STALL_RETRIES) throw stall;
     return records;
   }
 
-  #hasStalled({ trial }: FinishedTrial): boolean {
+  /** Returns the error that discards this attempt for a stall of shared hosts, or null if there was none. */
+  #stallIn({ trial }: FinishedTrial): SpoiledTrial | null {
     const { hosting, stalledUntilMs, clock } = this.cluster;
-    if (hosting === undefined) return false;
-    if (this.#hasSilentNode || stalledUntilMs > this.#beganMs) return true;
-    return isStalled(trial, this.observer.firstTimeoutLateMs, this.#options.context.setup, clock);
+    const { setup } = this.#options.context;
+    if (hosting === undefined) return null;
+    if (
+      this.#hasSilentNode ||
+      stalledUntilMs > this.#beganMs ||
+      isFirstTimeoutStalled(this.observer.firstTimeoutLateMs, setup, clock)
+    )
+      return new SpoiledTrial('a host stalled');
+    return hasFallenBehind(trial, setup, clock) ? new OverloadedTrial(trial) : null;
   }
 
   /**
@@ -310,7 +323,7 @@ export class TrialAttempt {
     if (this.#electionBegan(disturbance.happenedMs)) return null;
     const records = finishTrial(this.context, this.observer, this.cluster.clock.nowMs());
     const hasFailed = records.terms.some(({ outcome }) => outcome !== 'won');
-    return hasFailed && !this.#hasStalled(records) ? records : null;
+    return hasFailed && this.#stallIn(records) === null ? records : null;
   }
 
   #clientDowntimeMs(): number | null {

@@ -18,7 +18,7 @@ import { leaderRemoval } from './kinds/leaderRemoval';
 import { observation } from './kinds/observation';
 import { rejoinAfterPartition } from './kinds/rejoinAfterPartition';
 import { ReplacementProcesses } from './replacementProcesses';
-import { SpoiledTrial, StalledTrial } from './spoiledTrial';
+import { OverloadedTrial, SpoiledTrial } from './spoiledTrial';
 import { Stabiliser, type Rest } from './stabiliser';
 import { TrialAttempt } from './trialAttempt';
 
@@ -52,8 +52,8 @@ export interface TrialRunnerOptions {
   readonly originMs: number;
   readonly setAlarm: SetAlarm;
   readonly rest?: Rest;
-  /** Called with each attempt that is discarded for a stall, which may mean that too many clusters run. */
-  readonly onStalled?: (attempt: TrialRecord) => void;
+  /** Called with each attempt that is discarded because the hosts fell behind. */
+  readonly onOverload?: (attempt: TrialRecord) => void;
 }
 
 /** Runs an experiment's trials on one cluster, one after another. `restore` undoes their faults afterwards. */
@@ -101,7 +101,7 @@ export class TrialRunner {
         if (signal.aborted) return { isCutOff: true, records: null };
         if (!(error instanceof SpoiledTrial)) throw error;
         if (!(error instanceof SuspendedTrial)) spoiled += 1;
-        if (error instanceof StalledTrial) this.#options.onStalled?.(error.record);
+        if (error instanceof OverloadedTrial) this.#options.onOverload?.(error.record);
         reason = error.message;
         cluster.events.report({
           kind: 'measure',

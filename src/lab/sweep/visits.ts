@@ -129,7 +129,7 @@ class Share {
         originMs,
         setAlarm,
         rest,
-        onStalled: observe,
+        onOverload: observe,
       });
       const run: RunTrial = async (trial, cutOff) => {
         const ending = await runner.run(trial, cutOff);
