@@ -3,7 +3,6 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import type { TrialRecord } from '../../shared/results/trialRecord';
 import { RunLog, type Recorder } from '../runs/runLog';
 import type { TraceRecorder } from '../runs/traces';
 import { clusterSeed } from './crashSchedule';
@@ -77,19 +76,8 @@ export class ClusterRun {
     const tracing = this.#traced?.follow(cluster);
     try {
       const { runId, originMs } = log;
-      const { setAlarm, rest } = worker;
-      const observe = (record: TrialRecord): void => {
-        worker.observe(record, experiment);
-      };
-      const runner = new TrialRunner({
-        cluster,
-        experiment,
-        runId,
-        originMs,
-        setAlarm,
-        rest,
-        onOverload: observe,
-      });
+      const { setAlarm, rest, observe: onOverload } = worker;
+      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm, rest, onOverload });
       const runTrial = (trial: number): Promise<void> =>
         log.runTrial(async (cutOff) => {
           const ending = await runner.run(trial, cutOff);
@@ -97,7 +85,7 @@ export class ClusterRun {
           const record = ending.records.trial;
           clusterDelays.trialEnded(record.clean && record.startedOver === 0);
           tracing?.add(record);
-          observe(record);
+          worker.observe(record, experiment);
           return ending;
         });
       if (warmsUp(experiment, number) && this.wantsTrials) await runner.run(MAX_TRIALS + number, log.cutOff);

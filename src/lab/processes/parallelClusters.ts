@@ -24,7 +24,7 @@ export interface ClusterWorker {
   readonly rest: Rest;
   /** Starts a cluster. @param generation sequence number among this worker's clusters, used as the folder name */
   start(experiment: Experiment, seed: number, generation?: number): Promise<Cluster>;
-  observe(trial: TrialRecord, experiment: Experiment): void;
+  readonly observe: (trial: TrialRecord, experiment: Experiment) => void;
   /** Returns true if this worker must exit, because there are too many clusters or it is due for replacement. */
   shouldEnd(): boolean;
 }

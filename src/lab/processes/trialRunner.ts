@@ -53,7 +53,7 @@ export interface TrialRunnerOptions {
   readonly setAlarm: SetAlarm;
   readonly rest?: Rest;
   /** Called with each attempt that is discarded because the hosts fell behind. */
-  readonly onOverload?: (attempt: TrialRecord) => void;
+  readonly onOverload?: (attempt: TrialRecord, experiment: Experiment) => void;
 }
 
 /** Runs an experiment's trials on one cluster, one after another. `restore` undoes their faults afterwards. */
@@ -101,7 +101,8 @@ export class TrialRunner {
         if (signal.aborted) return { isCutOff: true, records: null };
         if (!(error instanceof SpoiledTrial)) throw error;
         if (!(error instanceof SuspendedTrial)) spoiled += 1;
-        if (error instanceof OverloadedTrial) this.#options.onOverload?.(error.record);
+        if (error instanceof OverloadedTrial)
+          this.#options.onOverload?.(error.record, this.#options.experiment);
         reason = error.message;
         cluster.events.report({
           kind: 'measure',

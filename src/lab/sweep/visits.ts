@@ -3,7 +3,6 @@ import { TUNABLE, type Retune } from '../../shared/cluster/settings';
 import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
-import type { TrialRecord } from '../../shared/results/trialRecord';
 import { violationInWords } from '../../shared/safety/safetyReport';
 import { derivedSeed } from '../basics/seeds';
 import type { Cluster } from '../cluster/cluster';
@@ -111,7 +110,7 @@ class Share {
 
   async #make({ cell, experiment, runId, from, to }: Visit): Promise<void> {
     const plan = this.#plan;
-    const { signal, setAlarm, rest } = this.#member;
+    const { signal, setAlarm, rest, observe: onOverload } = this.#member;
     signal.throwIfAborted();
     const cluster = await this.#clusterFor(experiment);
     const safety = new SafetyOfRun();
@@ -119,23 +118,12 @@ class Share {
     const tracing = (await plan.trace?.(cluster, cell)) ?? null;
     try {
       const { originMs } = plan;
-      const observe = (record: TrialRecord): void => {
-        this.#member.observe(record, experiment);
-      };
-      const runner = new TrialRunner({
-        cluster,
-        experiment,
-        runId,
-        originMs,
-        setAlarm,
-        rest,
-        onOverload: observe,
-      });
+      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm, rest, onOverload });
       const run: RunTrial = async (trial, cutOff) => {
         const ending = await runner.run(trial, cutOff);
         if (ending.records === null) return ending;
         tracing?.add(ending.records.trial);
-        observe(ending.records.trial);
+        this.#member.observe(ending.records.trial, experiment);
         const stalls = cluster.takeStalls();
         // Ignore the stalls of nodes that share a process, because the other nodes in that process cause them.
         if (stalls !== undefined && cluster.hosting === undefined) plan.stalls?.add(stalls);
