@@ -1,6 +1,7 @@
 import { onScopeDispose } from 'vue';
 import { editsStored } from '../state/cluster/pendingEdits';
 import { useSaving } from '../state/export/saving';
+import { useTuningStore } from '../state/tuning/tuningStore';
 import { applyTypedText } from '../state/view/typedText';
 import { useAppMenu } from './useAppMenu';
 
@@ -9,10 +10,11 @@ export function useHost(): void {
   const bridge = window.raftLab;
   if (bridge === undefined) {
     const saving = useSaving();
+    const tuning = useTuningStore();
     const onUnload = (event: Event): void => {
       applyTypedText();
       // The browser then asks whether to leave.
-      if (saving.unsent > 0) event.preventDefault();
+      if (saving.unsent > 0 || tuning.needsRestart) event.preventDefault();
     };
     window.addEventListener('beforeunload', onUnload);
     onScopeDispose(() => {

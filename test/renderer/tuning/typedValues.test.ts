@@ -110,6 +110,15 @@ it.each([
   expect(sessionStorage).toHaveLength(0);
 });
 
+it('a browser asks before it closes a tab in which a change of system waits', async () => {
+  const { pass } = await live();
+  const asks = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  expect(asks()).toBe(false);
+  useTuningStore().planSystem('etcd');
+  await pass(200);
+  expect(asks()).toBe(true);
+});
+
 it('a change of system that another window’s measurement ends is discarded with a message', async () => {
   const { lab, pass, text } = await live();
   useTuningStore().planSystem('etcd');
